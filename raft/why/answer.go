@@ -60,6 +60,7 @@ type Answer struct {
 	// The short answer. If there are Causes, Lead is the outcome that they led to. Otherwise it's the claim that says
 	// the most. Principle is the fact that decided the outcome, and Lesson names a lesson about it.
 	Lead      *Claim    `json:"lead,omitempty"`
+	Record    *Record   `json:"record,omitempty"`
 	Causes    []Culprit `json:"causes,omitempty"`
 	Principle *Claim    `json:"principle,omitempty"`
 	Lesson    string    `json:"lesson,omitempty"`
@@ -75,6 +76,15 @@ type Answer struct {
 	Note      string      `json:"note,omitempty"`   // code of a difference to another system
 
 	Algorithm sim.Algorithm `json:"algorithm,omitempty"` // of the cluster: the same code can mean something else
+}
+
+// Record is what the run itself shows about an outcome. Unlike the causes, it's complete.
+type Record struct {
+	// Ends says how each leadership ended that bears on the question.
+	Ends []Claim `json:"ends,omitempty"`
+	// Faults has every voter that is down, frozen or cut off, where that bears on the question, and then other faults and
+	// settings. One with an Until describes the past. An outage has a Count if it sums up several at different times.
+	Faults []Culprit `json:"faults,omitempty"`
 }
 
 // Obstacle is a reason why something does not happen. Any Take of its remedies remove it. An obstacle without remedies disappears

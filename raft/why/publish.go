@@ -20,7 +20,7 @@ func publishAnswer(a answer.Answer) Answer {
 	published := Answer{
 		Question: Question(a.Question), Code: a.Code, Facts: publishFacts(a.Facts), Algorithm: a.Algorithm,
 		Lead: optional(a.Lead, publishClaim), Causes: each(a.Causes, publishCulprit), Principle: optional(a.Principle, publishClaim),
-		Replay: (*Replay)(a.Replay), Path: a.Path, Lesson: a.Lesson,
+		Replay: (*Replay)(a.Replay), Path: a.Path, Lesson: a.Lesson, Record: optional(a.Record, publishRecord),
 		Claims: each(a.Claims, publishClaim), Goal: optional(a.Goal, publishGoal), Within: a.Within, Anyway: a.Anyway, Note: a.Note,
 	}
 	for _, c := range published.Claims {
@@ -40,6 +40,10 @@ func publishClaim(c answer.Claim) Claim {
 
 func publishCulprit(c answer.Culprit) Culprit {
 	return Culprit{Code: c.Code, Facts: publishFacts(c.Facts), Until: c.Until, Partly: c.Partly, Remedies: each(c.Remedies, publishRemedy)}
+}
+
+func publishRecord(r answer.Record) Record {
+	return Record{Ends: each(r.Ends, publishClaim), Faults: each(r.Faults, publishCulprit)}
 }
 
 func publishGoal(g answer.Goal) Goal {

@@ -19,7 +19,7 @@ import (
 // Answer returns the text of an answer: its summary, and then the other claims that aren't listed as obstacles.
 func (p *Printer) Answer(a *why.Answer) string {
 	s := p.Summary(a)
-	sentences := []string{s.Lead, s.Rule, s.Advice}
+	sentences := []string{s.Lead, s.Rule, s.Tested, s.Advice}
 	for i := range a.Claims {
 		if c := &a.Claims[i]; !c.Obstacle {
 			if text := p.Of(a.Algorithm).Claim(c); !strings.Contains(s.Lead+s.Rule+s.Advice, text) {
@@ -27,7 +27,7 @@ func (p *Printer) Answer(a *why.Answer) string {
 			}
 		}
 	}
-	return p.sentences(append(sentences, s.Tested)...)
+	return p.sentences(sentences...)
 }
 
 // sentences joins the sentences that aren't empty.

@@ -14,11 +14,11 @@ import (
 
 // Summary is the short form of an answer. Every part but Lead may be empty.
 type Summary struct {
-	Lead   string `json:"lead"`             // what matters most, and then the outcome
-	Cause  string `json:"cause,omitempty"`  // only the causes, as a clause
-	Rule   string `json:"rule,omitempty"`   // the fact that decided the outcome, and then the causes
+	Lead   string `json:"lead"`             // what matters most, the outcome, and how each leadership ended
+	Cause  string `json:"cause,omitempty"`  // only the answer's Causes, as a clause; the page doesn't show it
+	Rule   string `json:"rule,omitempty"`   // the fact that decided the outcome, and then the faults on record
 	Advice string `json:"advice,omitempty"` // what to do, or what happens next
-	Tested string `json:"tested,omitempty"` // what the replays showed, and how they were made; it belongs with the details
+	Tested string `json:"tested,omitempty"` // the experiment: what the replay left out, and what happened in it
 
 	Principle string `json:"principle,omitempty"` // only the fact that decided the outcome
 }
@@ -30,12 +30,16 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 	}
 	p = p.Of(a.Algorithm)
 	var s Summary
-	results := p.claims(a, resultCodes(a)...)
+	results, record := p.claims(a, resultCodes(a)...), cmp.Or(a.Record, &why.Record{})
+	faults := p.faults(a, record)
 	switch {
 	case len(a.Causes) == 0 && a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" && (a.Path.Done || a.Lead.Code != "lag"):
 		bar := p.TimeBar(a.Path, 0)
 		longest := bar.Rows[slices.IndexFunc(bar.Rows, func(row Stage) bool { return row.Longest })]
 		s.Lead = p.T("why.longest", A("total", bar.Title), A("span", longest.Time), A("wait", longest.Label))
+	case a.Lead.Kind != why.Outcome && slices.ContainsFunc(record.Faults, func(c why.Culprit) bool { return c.Code == a.Lead.Code && c.Until == 0 }):
+		s.Lead, faults = faults, "" // the lead names only some of them
+	case a.Lead.Code == "ousted" && len(record.Ends) > 0:
 	case a.Lead.Kind != why.Outcome:
 		s.Lead = p.Claim(a.Lead)
 	case !isImplied(a):
@@ -47,36 +51,45 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 			s.Lead, s.Rule = p.sentences(s.Rule, s.Lead), ""
 		}
 	}
-	s.Lead = p.sentences(results, spaced(s.Lead), p.stepDown(a))
-	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "learners"))
+	s.Lead = p.sentences(results, spaced(s.Lead))
+	for i := range record.Ends {
+		s.Lead = p.sentences(s.Lead, p.Claim(&record.Ends[i]))
+	}
+	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "learners"), faults)
 	s.Advice = spaced(p.advice(a))
 	if len(a.Causes) > 0 {
-		var causes, unsaid []string
+		var causes []string
 		for i := range a.Causes {
-			causes = append(causes, p.cause(&a.Causes[i], a.Lead))
-			if !covers(a.Principle, &a.Causes[i]) {
-				unsaid = append(unsaid, causes[i])
-			}
+			causes = append(causes, p.cause(&a.Causes[i], a.Lead.At == 0))
 		}
-		s.Cause = spaced(p.clauses(causes))
-		if end := lastEnd(a); len(unsaid) > 0 && (s.Rule != "" || len(a.Causes) > 1 || p.stepDown(a) == "" || !namesEnd(a, end)) { // or it has just been said
-			s.Rule = p.sentences(s.Rule, p.sentence(spaced(p.clauses(unsaid))))
-		}
-		s.Tested = p.replayed(a)
+		s.Cause, s.Tested = spaced(p.clauses(causes)), p.experiment(a)
 	} else {
 		s.Advice = p.sentences(s.Advice, p.claims(a, "untested"))
-	}
-	if r := a.Replay; r != nil && r.Runs > 1 {
-		s.Tested = p.sentences(s.Tested, p.T("why.replayed.how", A("from", p.moment(r.From)), A("runs", r.Runs)))
 	}
 	s.Advice = p.sentences(s.Advice, p.claims(a, "readStale", "rebuild"))
 	return s
 }
 
-// covers reports whether the deciding fact, which may be nil, already says what matters about a cause.
-func covers(fact *why.Claim, c *why.Culprit) bool {
-	return fact != nil && (fact.Code == "holdout" && c.Code == "cut" ||
-		fact.Code == "forgotten" && fact.Reason == c.Code && slices.Equal(c.Servers, []raft.NodeID{fact.Server}))
+// faults returns a sentence for each fault on record, unless another sentence says the same.
+func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
+	for i := range record.Faults {
+		c := &record.Faults[i]
+		if fact := a.Principle; repeatsEnds(c, record.Ends) && a.Lead.Code != c.Code ||
+			fact != nil && fact.Code == "forgotten" && fact.Reason == c.Code && slices.Equal(c.Servers, []raft.NodeID{fact.Server}) {
+			continue
+		}
+		clause := p.cause(c, true)
+		if c.Count > 1 && slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code) {
+			clause = p.T("why.atTimes", A("clause", clause))
+		}
+		text = p.sentences(text, p.sentence(spaced(clause)))
+	}
+	return text
+}
+
+// repeatsEnds reports whether a fault is only the crash or freeze that ended the one leadership on record.
+func repeatsEnds(c *why.Culprit, ends []why.Claim) bool {
+	return len(ends) == 1 && (c.Code == "down" && ends[0].Reason == "crashed" || c.Code == ends[0].Reason) && slices.Equal(c.Servers, []raft.NodeID{ends[0].Server})
 }
 
 // resultCodes are the claims that come before the outcome: what is worse than it, and what contradicts the question.
@@ -98,56 +111,24 @@ func isImplied(a *why.Answer) bool {
 		return a.Principle != nil
 	}
 	if a.Lead.Code == "leaderChange" {
-		return a.Lead.Reason == "" && a.Lead.Peer == raft.None && lastEnd(a) != nil
+		return a.Lead.Reason == "" && a.Lead.Peer == raft.None && a.Record != nil && len(a.Record.Ends) > 0
 	}
 	return a.Lead.Code == "noLeader" && a.Lead.Reason == "" && slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == "outage" })
 }
 
-// lastEnd returns the claim about how the leader that the outcome is about lost its office, or nil.
-func lastEnd(a *why.Answer) *why.Claim {
-	for _, c := range slices.Backward(a.Claims) {
-		if c.Code == "ousted" && (a.Lead.Code == "noLeader" || a.Lead.Code == "leaderChange" && c.Server == a.Lead.Server && c.At >= a.Lead.At) {
-			return &c
-		}
-	}
-	return nil
-}
-
-// stepDown quotes the event that ended a leadership. A crash or a freeze is left to the causes, if they name it.
-func (p *Printer) stepDown(a *why.Answer) string {
-	end := lastEnd(a)
-	if end == nil || !isImplied(a) && namesEnd(a, end) {
+// experiment says what the replay that the reader can open left out, and what happened in it. It doesn't say that each of
+// those things was necessary, or that nothing else was.
+func (p *Printer) experiment(a *why.Answer) string {
+	if a.Replay == nil {
 		return ""
 	}
-	return p.Claim(end)
-}
-
-// namesEnd reports whether one of the causes is the crash or freeze that ended a leadership, and nothing more.
-func namesEnd(a *why.Answer, end *why.Claim) bool {
-	return slices.ContainsFunc(a.Causes, func(c why.Culprit) bool {
-		return (c.Code == "down" && end.Reason == "crashed" || c.Code == end.Reason) && slices.Equal(c.Servers, []raft.NodeID{end.Server})
-	})
-}
-
-// replayed says what the search knows about the causes: not how they led to the outcome, but only what happened without them.
-func (p *Printer) replayed(a *why.Answer) string {
-	r := a.Replay
-	if r == nil {
-		return ""
+	var without []string
+	for i := range a.Causes {
+		without = append(without, p.fill(p.causeKey("why.without.", &a.Causes[i]), p.claimFields(&a.Causes[i].Facts)))
 	}
-	result := "why.replayed.gone"
-	if slices.Contains([]string{"slowOperation", "noReply", "slowCommit", "lagging", "slowElection", "noTimeout"}, a.Lead.Code) {
-		result = "why.replayed.shorter"
-	} else if a.Lead.Code == "churn" {
-		result = "why.replayed.fewer"
-	}
-	key := "why.replayed"
-	if r.Runs <= 1 {
-		key += ".once"
-	} else if r.Recurred > 0 {
-		key += ".mostly"
-	}
-	return p.T(key, A("result", p.T(result)))
+	fields := p.claimFields(&a.Lead.Facts)
+	fields["took"] = rounded(a.Replay.Took)
+	return spaced(p.fill("why.experiment", map[string]any{"without": slices.Compact(without), "result": p.fill("why.instead."+a.Lead.Code, fields)}))
 }
 
 // sentence turns a clause into a sentence.
@@ -187,18 +168,21 @@ func (p *Printer) clauses(all []string) string {
 	return p.T("why.and", A("first", strings.Join(all[:last], p.T("why.comma"))), A("last", all[last]))
 }
 
-// cause returns a culprit as a clause. It's in the present tense if both the culprit and the outcome last.
-func (p *Printer) cause(c *why.Culprit, outcome *why.Claim) string {
-	fields := p.claimFields(&c.Facts)
-	key := "why.cause." + c.Code
+// cause returns a culprit as a clause. It's in the present tense if it's about the present, and the culprit lasts.
+func (p *Printer) cause(c *why.Culprit, present bool) string {
+	key := p.causeKey("why.cause.", c)
+	if present && c.Until == 0 && !c.Partly && p.has(key+".lasts") {
+		key += ".lasts"
+	}
+	return p.fill(key, p.claimFields(&c.Facts))
+}
+
+func (p *Printer) causeKey(group string, c *why.Culprit) string {
+	key := group + c.Code
 	if c.Code == "option" {
 		key += "." + c.Key
 	}
-	key = p.variant(key, &why.Claim{Facts: c.Facts})
-	if outcome.At == 0 && c.Until == 0 && !c.Partly && p.has(key+".lasts") {
-		key += ".lasts"
-	}
-	return p.fill(key, fields)
+	return p.variant(key, &why.Claim{Facts: c.Facts})
 }
 
 // maxSteps is how many commands a sentence lists.
@@ -233,9 +217,6 @@ func (p *Printer) advice(a *why.Answer) string {
 		return c.Code == "moveLeader" || c.Code == "preVote" || c.Code == "unrecoverable"
 	}); i >= 0 {
 		return p.Claim(&a.Claims[i])
-	}
-	if r := a.Replay; r != nil && r.Took > 0 && a.Lead.At != 0 && a.Question == why.Slow {
-		return p.T("why.advice.without", A("took", rounded(r.Took)))
 	}
 	next := []string{"wins", "reaches", "overwritten", "givesUp", "unknown", "saidAgain"}
 	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return slices.Contains(next, c.Code) }); i >= 0 && a.Claims[i].Code != a.Lead.Code {

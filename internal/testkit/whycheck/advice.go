@@ -42,6 +42,42 @@ func (r *Run) follow(a *answer) (failed []string) {
 	return failed
 }
 
+// ownGoals has what someone who asks each question wants to happen.
+var ownGoals = map[string][]string{
+	"leader": {"leader"}, "change": {"leader"}, "changes": {"leader"}, "progress": {"leader", "commit", "catchUp", "answer", "effect", "retry"},
+	"commit": {"commit", "catchUp"}, "behind": {"catchUp", "store"}, "gone": {"catchUp", "answer", "effect", "retry"},
+	"timeout": {"campaign", "voter"}, "vote": {"vote"}, "action": {"possible"},
+	"read": {"answer", "retry", "lease"}, "write": {"answer", "effect", "retry"},
+}
+
+// strays returns the advice that was tested against another goal than the question's, or for another server or entry.
+func (a *answer) strays() (stray []string) {
+	question := a.Question
+	switch {
+	case question != "slow":
+	case a.Operation != 0:
+		question = map[bool]string{false: "write", true: "read"}[a.Goal != nil && a.Goal.Code == "lease"]
+	case slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == "position" }):
+		question = "behind"
+	default:
+		question = "leader"
+	}
+	for _, c := range a.Claims {
+		g := cmp.Or(c.Goal, a.Goal)
+		switch {
+		case c.Code == "rebuild", c.Code == "preVote" && len(c.Remedies) > 0:
+			g = &goal{Code: "leader"}
+		case len(c.Remedies) == 0, g == nil, c.Code == "moveLeader", c.Code == "readStale": // isAdvice times the last two
+			continue
+		}
+		isOthers := g.Server != raft.None && g.Server != a.Server && slices.Contains([]string{"behind", "gone", "timeout"}, question) && g.Operation == 0
+		if !slices.Contains(ownGoals[question], g.Code) || isOthers || question == "commit" && g.Index != a.Index {
+			stray = append(stray, fmt.Sprintf("the advice (%s) has the goal %s, which the question doesn't ask for", c.Code, g.Code))
+		}
+	}
+	return stray
+}
+
 // isAdvice verifies that a piece of advice offers the command that its sentence describes. follow tests whether it helps.
 func (p *present) isAdvice(c *claim) bool {
 	if len(c.Remedies) == 0 {

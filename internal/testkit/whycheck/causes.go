@@ -248,41 +248,41 @@ func (c *culprit) shows(cluster *sim.Cluster, place *claim) bool {
 }
 
 // confirm verifies an answer's replay. It must differ from the real run only in the causes, the outcome must be gone
-// or clearly smaller in it and not by luck, and each cause must make a difference.
-func (r *Run) confirm(a *answer) (wrong []string) {
-	shown, cfg := a.Replay, r.Config()
+// or clearly smaller in it and not by luck. It adds a doubt for a cause that makes no difference.
+func (p *present) confirm(a *answer) (wrong []string) {
+	shown, cfg := a.Replay, p.Config()
 	if other := shown.Config; other != nil {
 		other.Engine, other.Seed, other.Servers, other.Start = cfg.Engine, cfg.Seed, cfg.Servers, cfg.Start
 		cfg = *other
 	}
 	var real []sim.Action
-	for _, action := range r.given {
+	for _, action := range p.given {
 		if action.At >= shown.From {
 			real = append(real, action)
 		}
 	}
-	end := max(shown.Until, cmp.Or(a.Lead.At, r.Now()))
+	end := max(shown.Until, cmp.Or(a.Lead.At, p.Now()))
 	if a.Lead.Code == "noLeader" { // a vacancy is measured from the end of a run, so all runs must end at the same time
-		end = r.Now()
+		end = p.Now()
 	}
-	other, refused := r.rerun(cfg, shown.From, shown.Actions, end, 0)
+	other, refused := p.rerun(cfg, shown.From, shown.Actions, end, 0)
 	if len(refused) > 0 && shown.Config == nil {
 		return []string{"the replay has an impossible command: " + refused[0].Do}
 	}
-	if differs := r.undeclared(a, cfg, real); differs != "" {
+	if differs := p.undeclared(a, cfg, real); differs != "" {
 		wrong = append(wrong, "the replay also differs in "+differs)
 	}
-	if opened, _ := r.rerun(cfg, shown.From, shown.Actions, shown.Until, 0); opened.stillShows(a.Lead, r, shown.From) {
+	if opened, _ := p.rerun(cfg, shown.From, shown.Actions, shown.Until, 0); opened.stillShows(a.Lead, p.Run, shown.From) {
 		wrong = append(wrong, "the run that the reader opens still shows the outcome ("+a.Lead.Code+")")
 	}
-	m := measure{lead: a.Lead, real: r, from: shown.From, until: end}
+	m := measure{lead: a.Lead, real: p.Run, from: shown.From, until: end}
 	m.blamesManual = slices.ContainsFunc(a.Causes, func(c culprit) bool { return c.Code == "manual" })
-	actual, measurable := m.of(r)
+	actual, measurable := m.of(p.Run)
 	if !measurable || actual == 0 && a.Lead.At == 0 { // it's about to end by itself
 		return wrong
 	}
 	isGone := func(actions []sim.Action, variant int) bool {
-		run, _ := r.rerun(cfg, shown.From, actions, end, variant)
+		run, _ := p.rerun(cfg, shown.From, actions, end, variant)
 		size, _ := m.of(run)
 		return 10*size <= 9*actual && size < actual
 	}
@@ -298,7 +298,6 @@ func (r *Run) confirm(a *answer) (wrong []string) {
 	case always(false, shown.Actions):
 		return append(wrong, "the outcome is gone from the replay only by luck")
 	}
-	// The answer speaks of one replay, of replays, or of most of them.
 	gone := 1
 	for variant := 1; variant < shown.Runs; variant++ {
 		if isGone(shown.Actions, variant) {
@@ -306,7 +305,7 @@ func (r *Run) confirm(a *answer) (wrong []string) {
 		}
 	}
 	if shown.Runs > 1 && 2*gone <= shown.Runs || shown.Recurred == 0 && gone < shown.Runs {
-		wrong = append(wrong, fmt.Sprintf("the outcome (%s) is gone from only %d of %d replays", a.Lead.Code, gone, shown.Runs))
+		p.doubts = append(p.doubts, fmt.Sprintf("the outcome (%s) is gone from only %d of %d replays", a.Lead.Code, gone, shown.Runs))
 	}
 	// A cause is needed if leaving out only this cause helps, or if putting it back brings the outcome back. Faults can
 	// add up, so it may take one server of another cause as well, which doesn't do so alone.
@@ -330,7 +329,7 @@ func (r *Run) confirm(a *answer) (wrong []string) {
 	}
 	for i := range a.Causes {
 		if c := &a.Causes[i]; len(a.Causes) > 1 && shown.Config == nil && !c.isRepairedIn(a) && !matters(c) {
-			wrong = append(wrong, fmt.Sprintf("cause %d (%s) isn't necessary", i, c.Code))
+			p.doubts = append(p.doubts, fmt.Sprintf("cause %d (%s) isn't necessary", i, c.Code))
 		}
 	}
 	return wrong

@@ -15,6 +15,9 @@ import (
 )
 
 type answer struct {
+	Question  string
+	Server    raft.NodeID
+	Index     raft.Index
 	Claims    []claim
 	Obstacles []struct {
 		Code     string
@@ -27,6 +30,7 @@ type answer struct {
 	Path      *path
 
 	Lead, Principle *claim
+	Record          record
 	Causes          []culprit
 	Replay          *replay
 }
@@ -113,8 +117,11 @@ func (r *Run) Do(a sim.Action) error {
 
 // Report is the verdict on one answer.
 type Report struct {
-	Claims       int
-	False        []string // the claims that don't hold
+	Claims int
+	False  []string // the claims that don't hold
+	// Doubts are weaknesses of the search that no sentence depends on: the experiment leaves out more than it has to, or
+	// the outcome returns in more of the other replays than the JSON says.
+	Doubts       []string
 	Advised      bool
 	FailedAdvice []string
 	Stuck        bool // the answer names a cause, or admits that it found none
@@ -141,11 +148,12 @@ func (r *Run) Check(text []byte) (Report, error) {
 		report.Unknown = report.Unknown || c.Kind == "unknown"
 		report.Advised = report.Advised || len(c.Remedies) > 0
 	}
-	report.False = append(report.False, now.blames(&a)...)
+	report.False = slices.Concat(report.False, now.recorded(&a), now.blames(&a))
+	report.Doubts = now.doubts
 	if a.Path != nil && !r.took(a.Path, a.Operation) {
 		report.False = append(report.False, "the critical path")
 	}
-	report.FailedAdvice = slices.Concat(r.follow(&a), r.harms(&a), r.endangers(&a))
+	report.FailedAdvice = slices.Concat(a.strays(), r.follow(&a), r.harms(&a), r.endangers(&a))
 	return report, nil
 }
 

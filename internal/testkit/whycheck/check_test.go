@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
 	"raftplayground/raft/why"
@@ -21,7 +22,7 @@ const usualAnswers = 4000
 var (
 	answers   = flag.Int("answers", usualAnswers, "how many answers to check")
 	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first scenario")
-	show      = flag.String("show", "", "log the answers that contain a claim with this code")
+	show      = flag.String("show", "", "log the answers that contain a claim with this code, or all")
 )
 
 // answered is a question with its answer, also as JSON.
@@ -105,9 +106,34 @@ func badText(a *why.Answer) string {
 	return ""
 }
 
+// unnamed returns a server on an answer's record that the short answer leaves out in some language, or "".
+func unnamed(a *why.Answer) string {
+	if a.Record == nil {
+		return ""
+	}
+	var ids []raft.NodeID
+	for _, c := range a.Record.Ends {
+		ids = append(append(ids, c.Servers...), c.Server)
+	}
+	for _, c := range a.Record.Faults {
+		if c.Code == "down" || c.Code == "frozen" || c.Code == "cut" {
+			ids = append(ids, c.Servers...)
+		}
+	}
+	for _, lang := range []string{i18n.English, i18n.Chinese} {
+		short := i18n.For(lang).Summary(a)
+		for _, id := range ids {
+			if id != raft.None && !strings.Contains(short.Lead+short.Rule, id.String()) {
+				return id.String()
+			}
+		}
+	}
+	return ""
+}
+
 // TestRandomAnswers asks every question about random clusters with two or three faults, and verifies each claim.
 func TestRandomAnswers(t *testing.T) {
-	var total struct{ answers, claims, wrong, advised, failed, stuck, unknown, badTexts int }
+	var total struct{ answers, claims, wrong, doubted, advised, failed, stuck, unknown, badTexts int }
 	asked, complaints, texts := map[string]int{}, 0, allTexts()
 	for seed := *firstSeed; total.answers < *answers; seed++ {
 		var presets []systems.System
@@ -127,10 +153,14 @@ func TestRandomAnswers(t *testing.T) {
 					total.badTexts++
 					problems = append(problems, "bad text: "+text)
 				}
+				if name := unnamed(&a.Answer); name != "" {
+					problems = append(problems, "the short answer doesn't name "+name)
+				}
 				texts.evaluate(t, s.Run, &a.Answer)
 				total.answers++
 				total.claims += report.Claims
 				total.wrong += len(report.False)
+				total.doubted += count(len(report.Doubts) > 0)
 				total.failed += len(report.FailedAdvice)
 				total.advised += count(report.Advised)
 				total.stuck += count(report.Stuck)
@@ -142,7 +172,7 @@ func TestRandomAnswers(t *testing.T) {
 				}
 				if complaints += count(len(problems) > 0); len(problems) > 0 && complaints <= 40 {
 					t.Errorf("%s\n%s\n%s", strings.Join(problems, "; "), describe(), a.json)
-				} else if slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == *show }) {
+				} else if slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == *show || *show == "all" }) {
 					t.Log(describe())
 				}
 			}
@@ -154,6 +184,9 @@ func TestRandomAnswers(t *testing.T) {
 	t.Logf("%+v", total)
 	if *firstSeed == 1 && *answers >= usualAnswers { // another sample would need other rare runs
 		t.Run("every text has a condition", texts.finish)
+	}
+	if total.doubted*500 > total.answers {
+		t.Errorf("the checker doubts the search in %d of %d answers, want at most 0.2%%", total.doubted, total.answers)
 	}
 	if total.unknown*50 >= total.stuck {
 		t.Errorf("the cause is unknown in %d of %d stuck situations, want under 2%%", total.unknown, total.stuck)

@@ -22,7 +22,7 @@ func TestHardRuns(t *testing.T) {
 	}
 	verify := func(t *testing.T, r *whycheck.Run, answer []byte) {
 		report, err := r.Check(answer)
-		if problems := slices.Concat(report.False, report.FailedAdvice); err != nil || len(problems) > 0 {
+		if problems := slices.Concat(report.False, report.Doubts, report.FailedAdvice); err != nil || len(problems) > 0 {
 			t.Errorf("%v %v\n%s", problems, err, answer)
 		}
 	}

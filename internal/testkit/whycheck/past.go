@@ -50,6 +50,12 @@ func (r *Run) happened(c *claim) bool {
 			r.past.before(last).has(func(e *event) bool { return e.kind == sim.SnapshotTaken && e.Index == c.Index })
 	case "elected":
 		return last.becomes(raft.Leader) && last.server == c.Server && last.Term == c.Term
+	case "replaced":
+		return slices.ContainsFunc(r.reigns(), func(l reign) bool {
+			return l.end == last && l.how() == "replaced" && l.won.server == c.Server && last.server == c.Peer && last.Term == c.PeerTerm
+		})
+	case "ends":
+		return r.endedSo(c)
 	case "changes":
 		return r.changed(c)
 	case "outages":

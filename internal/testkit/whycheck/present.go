@@ -11,7 +11,8 @@ import (
 // present is a run with the state that its page would show.
 type present struct {
 	*Run
-	state sim.State
+	state  sim.State
+	doubts []string // see Report
 }
 
 // server is a server's state as shown, with the details that only its node knows.

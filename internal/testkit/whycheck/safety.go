@@ -153,7 +153,7 @@ func (p *present) canRebuild(c *claim) bool {
 			lost = uint64(e.Lost)
 		}
 	}), force) != nil {
-		return c.Reason == "unsupported"
+		return false
 	}
 	return c.Reason == "" && lost == c.Count && p.pursue(&goal{Code: "leader"}, []command{force}, p.longRun(), timing{}).reached
 }

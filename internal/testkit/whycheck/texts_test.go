@@ -19,9 +19,9 @@ import (
 var forms = strings.Fields("joint unparsed anywhere alone link apart own hung command empty none now once twice one self lasts not ClientRequest ClientReply")
 
 // frames are the texts, or groups of texts, that state nothing of their own. They join or label statements, or introduce
-// commands, all of which the checker carries out. It repeats the replays too.
-var frames = strings.Fields(`sentence longest and comma then counted joint alternative rule word time event take remedy refusal replayed
-	advice.fix advice.recover advice.can advice.either advice.steps advice.without advice.restart advice.thaw advice.disk
+// commands, all of which the checker carries out. It repeats the experiment too.
+var frames = strings.Fields(`sentence longest and comma then counted joint alternative rule word time event take remedy refusal atTimes experiment without instead
+	advice.fix advice.recover advice.can advice.either advice.steps advice.restart advice.thaw advice.disk
 	path.title path.after path.times path.under path.without`)
 
 // unchecked are the texts that appear only under Details, or that describe the search and not the run.
@@ -92,6 +92,9 @@ func (u unproven) evaluate(t *testing.T, r *whycheck.Run, a *why.Answer) {
 			}
 		}
 	}
+	for _, c := range cmp.Or(a.Record, &why.Record{}).Ends {
+		try("claim", c.Code, c)
+	}
 	for _, c := range a.Causes {
 		try("cause", c.Code, c)
 		try("outcome", a.Lead.Code, a.Lead)
@@ -105,7 +108,7 @@ func (u unproven) evaluate(t *testing.T, r *whycheck.Run, a *why.Answer) {
 
 func passes(t *testing.T, r *whycheck.Run, a *why.Answer) bool {
 	report, err := r.Check(encode(t, a))
-	if problems := slices.Concat(report.False, report.FailedAdvice); err != nil || len(problems) > 0 {
+	if problems := slices.Concat(report.False, report.Doubts, report.FailedAdvice); err != nil || len(problems) > 0 {
 		t.Errorf("%v %v\n%s", problems, err, encode(t, a))
 		return false
 	}

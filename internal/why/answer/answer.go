@@ -21,6 +21,7 @@ type Answer struct {
 	// The short answer. If there are Causes, Lead is the outcome that they led to. Otherwise it's the claim that says
 	// the most. Principle is the fact that decided the outcome, and Lesson names a lesson about it.
 	Lead      *Claim
+	Record    *Record
 	Causes    []Culprit
 	Principle *Claim
 	Lesson    string
@@ -35,6 +36,15 @@ type Answer struct {
 	Note   string      // code of a difference to another system
 
 	Algorithm sim.Algorithm // of the cluster: the same code can mean something else
+}
+
+// Record is what the run itself shows about an outcome. Unlike the causes, it's complete.
+type Record struct {
+	// Ends says how each leadership ended that bears on the question.
+	Ends []Claim
+	// Faults has every voter that is down, frozen or cut off, where that bears on the question, and then other faults and
+	// settings. One with an Until describes the past. An outage has a Count if it sums up several at different times.
+	Faults []Culprit
 }
 
 // Facts are the arguments of a code. docs/reference/why.md lists them for each code.

@@ -17,7 +17,7 @@ import (
 // offerPreVote suggests PreVote if it would have saved a leader that stepped down for a follower's term (dissertation §9.6).
 func (w *rewinder) offerPreVote(a *answer.Answer) {
 	v := w.v
-	if v.Paxos || v.Config.PreVote || a.Asks() || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "ousted" }) {
+	if v.Paxos || v.Config.PreVote || a.Asks() || a.Question == answer.Behind || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "ousted" }) {
 		return
 	}
 	l := &v.History.Leaders[v.LastOusted()]

@@ -46,6 +46,14 @@ func recordedEnd(v *view.View, i int) []*faults.Suspect {
 	return lastCommand(v, c.Fired.At, func(a sim.Action) bool { return a.Do == sim.DoTransfer && a.To == c.Server })
 }
 
+// CommandBehind returns the command that the run gives as the reason for the end of a leadership, if there is one.
+func CommandBehind(v *view.View, i int) []*faults.Suspect {
+	if c := v.History.Leaders[i].Deposing; c.Reason == "forced" {
+		return lastCommand(v, c.Fired.At, func(a sim.Action) bool { return a.Do == sim.DoTimeout && a.Server == c.Server })
+	}
+	return recordedEnd(v, i)
+}
+
 // recordedChanges explains the elections at some positions in the history, if it can explain all of them.
 func recordedChanges(v *view.View, elected []int) (all []*faults.Suspect) {
 	for _, i := range elected {

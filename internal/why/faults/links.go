@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -29,6 +30,42 @@ func Sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
 		return rest, few
 	}
 	return few, rest
+}
+
+// Separations describes cut links in few words: as groups of servers that are cut off from others, and then the links
+// that are left.
+func Separations(links [][2]raft.NodeID, servers int) (all []answer.Facts) {
+	if few, rest := Sides(links, servers); few != nil {
+		return []answer.Facts{{Servers: few, Others: rest, Links: links}}
+	}
+	apart := make([][]raft.NodeID, servers+1)
+	var ids []raft.NodeID
+	for id := raft.NodeID(1); int(id) <= servers; id++ {
+		ids = append(ids, id)
+		for other := raft.NodeID(1); int(other) <= servers; other++ {
+			if slices.Contains(links, [2]raft.NodeID{id, other}) && slices.Contains(links, [2]raft.NodeID{other, id}) {
+				apart[id] = append(apart[id], other)
+			}
+		}
+	}
+	left := slices.Clone(links)
+	slices.SortStableFunc(ids, func(a, b raft.NodeID) int { return len(apart[b]) - len(apart[a]) })
+	for _, id := range ids {
+		f := answer.Facts{Others: apart[id]}
+		f.Servers = slices.DeleteFunc(slices.Clone(ids), func(other raft.NodeID) bool { return !slices.Equal(apart[other], f.Others) })
+		for _, one := range f.Servers {
+			for _, other := range f.Others {
+				f.Links = append(f.Links, [2]raft.NodeID{one, other}, [2]raft.NodeID{other, one})
+			}
+		}
+		if rest := slices.DeleteFunc(slices.Clone(left), func(l [2]raft.NodeID) bool { return slices.Contains(f.Links, l) }); len(f.Others) > 1 && len(rest) < len(left) {
+			all, left = append(all, f), rest
+		}
+	}
+	if len(left) > 0 {
+		all = append(all, answer.Facts{Links: left})
+	}
+	return all
 }
 
 // crossing returns the links that a partition cuts. The servers that are in no group form one.

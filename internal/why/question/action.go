@@ -45,8 +45,6 @@ func explainAction(v *view.View, a *answer.Answer, wanted sim.Action) {
 	case len(first.Remedies) > 0:
 		a.Add(first)
 		a.Goal = &g.Goal
-	case a.Cause == "noLeader":
-		repair.Resolve(v, a, repair.Foresee(v, repair.LeaderGoal(v)))
 	case slices.Contains(waitable, a.Cause):
 		g.Routine = a.Cause == "leads" || a.Cause == "noBeat"
 		repair.Explain(v, a, repair.Foresee(v, g)) // the refusal is the cause, whether or not anything ends it

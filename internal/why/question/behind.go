@@ -60,7 +60,9 @@ func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.In
 		a.Code, a.Index = "lacks", index
 		catchUp(v, a, repair.GoalOf(answer.GoalStore, s, index))
 	case leader == nil || leader.Frozen:
-		explainLeader(v, a)
+		f := repair.Foresee(v, repair.LeaderGoal(v))
+		describeVacancy(v, a, f)
+		repair.Predict(v, a, f)
 		a.Code, a.Facts = "leaderless", answer.Facts{Server: s.ID}
 	default:
 		a.Code = "current"

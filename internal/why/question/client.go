@@ -245,16 +245,13 @@ func awaitReply(v *view.View, a *answer.Answer, o *history.Operation) {
 }
 
 // afterAll explains a write that gets no reply in time, and that must not be sent again: how it can still take
-// effect, or else how the cluster gets a leader.
+// effect.
 func afterAll(v *view.View, a *answer.Answer, o *history.Operation) bool {
 	if o.IsRead() {
 		return false
 	}
 	if !o.TookEffect() && !o.InLine() && repair.Explain(v, a, repair.Foresee(v, repair.EffectGoal(o))) {
 		return true
-	}
-	if f := repair.Foresee(v, repair.LeaderGoal(v)); !f.Prompt() {
-		return repair.Advise(v, a, f.Target)
 	}
 	return o.TookEffect() || superseded(v, o)
 }
@@ -333,9 +330,7 @@ func explainAbandoned(v *view.View, a *answer.Answer, o *history.Operation) {
 			repair.Predict(v, a, f)
 		}
 	}
-	switch f := repair.Foresee(v, repair.LeaderGoal(v)); {
-	case adviseRetry(v, a, o), !f.Prompt() && repair.Advise(v, a, f.Target):
-	case o.IsRead() || !superseded(v, o):
+	if !adviseRetry(v, a, o) && (o.IsRead() || !superseded(v, o)) {
 		repair.AdmitUnknown(v, a, &answer.Goal{Code: answer.GoalRetry}, false)
 	}
 }

@@ -50,7 +50,7 @@ func explainCommit(v *view.View, a *answer.Answer, index raft.Index, at raft.Nod
 	case asked != holder && !v.Paxos:
 		a.Code = "noEntry"
 		a.Say(answer.Present, "noEntry", answer.Facts{Server: asked.ID, Index: index})
-		repair.Resolve(v, a, repair.Foresee(v, repair.GoalOf(answer.GoalStore, asked, index)))
+		catchUp(v, a, repair.GoalOf(answer.GoalCatchUp, asked, index))
 	default:
 		tellCommit(v, a, e)
 		explainUncommitted(v, a, e, holder)
@@ -72,7 +72,6 @@ func abandonedEntry(v *view.View, a *answer.Answer, e raft.Entry, holder *view.S
 		a.Cite("forced", f, forced)
 	}
 	a.Say(answer.Present, "former", answer.Facts{Server: holder.ID})
-	repair.Advise(v, a, repair.GoalOf(answer.GoalCatchUp, holder, 1))
 }
 
 // tellCommit says whether an entry was ever marked as committed, and whether another one took its index.
@@ -165,23 +164,18 @@ func explainSpread(v *view.View, a *answer.Answer, e raft.Entry, s *view.Server,
 	catchUp(v, a, repair.GoalOf(answer.GoalCatchUp, s, e.Index))
 }
 
-// catchUp resolves a goal for one server. A server that was removed can only be added by a working leader, so the
-// answer may have to get one first.
+// catchUp resolves a goal for one server. If that server has no place in the newest configuration, and no leader can
+// change that, the answer only says so.
 func catchUp(v *view.View, a *answer.Answer, g *repair.Target) {
 	if g.Code == answer.GoalCatchUp && v.Server(g.Server).Up && v.Server(g.Server).CommitIndex >= g.Index {
 		return // after a safety violation, it may have got there with different entries
 	}
-	f := repair.Foresee(v, g)
-	if repair.Explain(v, a, f) {
-		return
-	}
-	if !needsLeader(v, a, g.Server) {
+	if f := repair.Foresee(v, g); !repair.Explain(v, a, f) && !tellExcluded(v, a, g.Server) {
 		repair.GiveUp(v, a, f)
 	}
 }
 
-// needsLeader explains a server that has no place in the newest configuration, while no leader can change that.
-func needsLeader(v *view.View, a *answer.Answer, id raft.NodeID) bool {
+func tellExcluded(v *view.View, a *answer.Answer, id raft.NodeID) bool {
 	newest := &v.Servers[0]
 	for i := range v.Servers {
 		if s := &v.Servers[i]; s.Newer(newest) {
@@ -202,7 +196,6 @@ func needsLeader(v *view.View, a *answer.Answer, id raft.NodeID) bool {
 		f.Peer = raft.None
 	}
 	a.Say(answer.Present, "excluded", f)
-	repair.Resolve(v, a, repair.Foresee(v, repair.LeaderGoal(v)))
 	return true
 }
 
@@ -217,7 +210,8 @@ func explainUncommitted(v *view.View, a *answer.Answer, e raft.Entry, holder *vi
 			return
 		}
 	}
-	catchUp(v, a, repair.GoalOf(answer.GoalSettle, holder, e.Index))
+	// Nothing can commit the entry, so there is nothing to advise.
+	repair.Predict(v, a, repair.Foresee(v, repair.GoalOf(answer.GoalSettle, holder, e.Index)))
 }
 
 // outvoted reports whether some server knows that a different entry is committed at this entry's index.

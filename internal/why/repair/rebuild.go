@@ -11,11 +11,11 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// MentionRebuild says what to do if the advice needs a lost majority to come back, and it never does. A forced recovery can
+// MentionRebuild says what to do if a leader needs a lost majority to come back, and it never does. A forced recovery can
 // destroy data, so the claim has no remedy that a click or a script could follow by accident.
 func MentionRebuild(v *view.View, a *answer.Answer) {
-	if a.Goal != nil && slices.Contains([]string{answer.GoalCampaign, answer.GoalVote}, a.Goal.Code) || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool {
-		return c.Kind == answer.Unknown || c.Kind == answer.Cause && (c.Code == "down" || c.Code == "frozen")
+	if v.Paxos || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool {
+		return (c.Kind == answer.Unknown || c.Kind == answer.Cause && (c.Code == "down" || c.Code == "frozen")) && c.Goal.Code == answer.GoalLeader
 	}) {
 		return
 	}
@@ -33,12 +33,10 @@ func MentionRebuild(v *view.View, a *answer.Answer) {
 		return
 	}
 	f, force := answer.Facts{Server: best.ID}, sim.Action{Do: sim.DoForce, Server: best.ID}
-	if v.Paxos {
-		f.Reason = "unsupported"
-	} else if refusal, ok := errors.AsType[*sim.Refusal](v.Attempt(v.Cluster, force)); ok {
+	if refusal, ok := errors.AsType[*sim.Refusal](v.Attempt(v.Cluster, force)); ok {
 		f.Count, force.Lose = refusal.Count, true
 	}
-	if g := LeaderGoal(v); v.Paxos || Run(v, Trial{Target: g, Commands: []sim.Action{force}, Limit: v.Horizon(g.Span)}).Status == Reached {
+	if g := LeaderGoal(v); Run(v, Trial{Target: g, Commands: []sim.Action{force}, Limit: v.Horizon(g.Span)}).Status == Reached {
 		a.Say(answer.Present, "rebuild", f)
 	}
 }

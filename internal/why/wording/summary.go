@@ -25,6 +25,7 @@ func Summarize(v *view.View, a *answer.Answer, s *cause.Symptom) {
 		}
 	}
 	a.Principle = choosePrinciple(v, a, s)
+	tellRecord(v, a, s)
 	tellResult(v, a)
 	tellLearners(v, a)
 	a.Lesson = chooseLesson(v, a)

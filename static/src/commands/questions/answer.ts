@@ -1,4 +1,4 @@
-// The server's answer to a Why? question: the cause, the evidence, and what would change the outcome.
+// The server's answer to a Why? question: the record, the evidence, and what would change the outcome.
 
 import { checked, flag, list, isObject, number, pair, record, text } from "../../wire/json";
 import type { Of } from "../../wire/json";
@@ -16,7 +16,7 @@ const evidence = { events: list(citation), labels: list(text), remedies: list(co
 const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text, take: number });
 export type Claim = Of<typeof claim>;
 
-const cause = record({ code: text }, { ...evidence, server: text, servers: list(text), links: list(pair(text)) });
+const cause = record({ code: text }, { ...evidence, reason: text, server: text, servers: list(text), links: list(pair(text)) });
 export type Cause = Of<typeof cause>;
 
 const stage = record({ label: text, time: text, start: number, share: number }, { longest: flag });
@@ -39,7 +39,7 @@ const answer = record(
     claims: list(claim),
     reach: list(record({ server: text, text })),
   },
-  { causes: list(cause), timeBar, replay, lesson: text, principle: record({ code: text }, { reason: text }) },
+  { record: record({}, { ends: list(cause), faults: list(cause) }), causes: list(cause), timeBar, replay, lesson: text, principle: record({ code: text }, { reason: text }) },
 );
 export type Answer = Of<typeof answer>;
 

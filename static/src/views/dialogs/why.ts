@@ -1,5 +1,6 @@
-// pg-why: the server's answer to a question. It opens with the cause, the deciding fact and what to do, and keeps the evidence under
-// Details. In the playground it takes the card's place. It asks again when the paused cluster changes, and closes when it plays.
+// pg-why: the server's answer to a question. It opens with the record and what to do, then offers the replay as an experiment, and keeps
+// the evidence under Details. In the playground it takes the card's place.
+// It asks again when the paused cluster changes, and closes when it plays.
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
@@ -40,6 +41,11 @@ function isSummarized({ kind, code, text }: Claim, { summary, causes = [] }: Ans
   return [summary.lead, summary.rule, summary.advice].some((said) => said?.includes(text)) || (kind === "cause" && causes.some((cause) => cause.code === code));
 }
 
+/** What to ring in the picture: the faults on record, and the leaders that stopped. */
+function faultsOf({ record: { faults = [], ends = [] } = {} }: Answer): readonly Cause[] {
+  return [...faults, ...ends.filter(({ reason }) => reason === "crashed" || reason === "frozen")];
+}
+
 /** The link opens a new tab, which keeps the run. An exported site may not have the lesson. */
 function lessonLink(name: string | undefined, label: string): TemplateResult | typeof nothing {
   return name === undefined || isExported() ? nothing : html`<p><a href=${address(`/lessons/${name}`)} target="_blank">${label}</a></p>`;
@@ -62,7 +68,7 @@ export class WhyDialog extends Dialog {
   #panels: Model["panels"] | undefined;
   /** What had the focus before the answer opened. */
   #opener: Element | null = null;
-  /** Set once the cluster has left the run that the answer is about, for the one without the cause. */
+  /** Set once the cluster has left the run that the answer is about, for the one in the experiment. */
   #replay: { readonly status: "busy" | "shown" | "failed"; readonly back: readonly Command[] } | undefined;
 
   /** The browser closes only modal dialogs on Escape. A menu or a dialog above the answer closes first. */
@@ -123,7 +129,7 @@ export class WhyDialog extends Dialog {
   protected override drawn(): void {
     const answer = this.#answer;
     const isOpen = this.querySelector(".answer") !== null;
-    highlight(isOpen && this.#replay === undefined && typeof answer !== "string" ? (answer.causes ?? []) : []);
+    highlight(isOpen && this.#replay === undefined && typeof answer !== "string" ? faultsOf(answer) : []);
     if (this.isModal) return;
     document.body.toggleAttribute("data-answering", isOpen);
     // The card's question was hidden when the dialog closed, so the browser couldn't return the focus to it.
@@ -170,13 +176,12 @@ export class WhyDialog extends Dialog {
     return links.slice(-maxLinks);
   }
 
-  /** What to do: the tested steps, or else the commands that end the causes. */
+  /** What to do: only the steps that were tested against the question. */
   #actions(answer: Answer, model: Model): TemplateResult {
     // On the replay's branch, the advice doesn't apply.
-    const { claims = [], causes = [], paused = false } = this.#replay ? {} : answer;
+    const { claims = [], paused = false } = this.#replay ? {} : answer;
     const steps = claims.filter(({ obstacle, remedies }) => obstacle === true && remedies !== undefined);
     const alternatives = claims.filter(({ obstacle, remedies }) => obstacle !== true && remedies !== undefined);
-    const repairs = steps.length > 0 ? [] : causes.flatMap((cause) => this.#buttons(cause, model));
     const waits = paused && claims.some(({ obstacle, kind }) => obstacle === true && kind === "future");
     const step = (claim: Claim): TemplateResult => html`
       <li data-code=${claim.code}>
@@ -189,13 +194,12 @@ export class WhyDialog extends Dialog {
       ${alternatives.length === 0 ? nothing : html`<ul class="obstacles alternatives">${alternatives.map(step)}</ul>`}
       ${waits ? html`<p class="hint">${model.words.t("ui.whyNot.paused")}</p>` : nothing}
       ${this.#replayRow(answer, model)}
-      ${repairs.length === 0 ? nothing : html`<p class="row">${repairs}</p>`}
     `;
   }
 
   #details(answer: Answer, model: Model): TemplateResult {
     const { t } = model.words;
-    const { question, claims, summary, reach } = answer;
+    const { question, claims, reach } = answer;
     const evidence = claims.filter((claim) => claim.remedies === undefined || isSummarized(claim, answer));
     const isAboutMajority = question === "leader" || question === "commit" || question === "progress";
     const links = (answer.causes ?? []).flatMap((cause) => this.#links(cause));
@@ -205,7 +209,6 @@ export class WhyDialog extends Dialog {
         <summary>${t("ui.whyNot.details")}</summary>
         <p class="moment hint">${t("ui.whyNot.moment", { at: Math.round(answer.moment / 1000) * 1000 })}</p>
         <ul>
-          ${summary.tested === undefined ? nothing : html`<li>${summary.tested}</li>`}
           ${evidence.map((claim) => html`<li data-code=${claim.code}>${this.#claim(claim, model)}</li>`)}
         </ul>
         ${isAboutTime(answer) ? nothing : timeBar(answer)}
@@ -214,19 +217,22 @@ export class WhyDialog extends Dialog {
     `;
   }
 
-  /** One button leads to the run without the cause and back, so that it keeps the focus. */
-  #replayRow({ replay, moment }: Answer, model: Model): TemplateResult | typeof nothing {
+  /** The experiment. One button leads to its run and back, so that it keeps the focus. */
+  #replayRow({ replay, moment, summary: { tested } }: Answer, model: Model): TemplateResult | typeof nothing {
     const { words: { t }, travel: { branch } } = model;
+    if (replay === undefined) return nothing;
+    const experiment = html`<p class="experiment">${tested}</p>`;
     // A lesson's player decides where its run goes.
-    if (replay === undefined || replayCommands(replay) === undefined || branch === undefined || model.lesson !== undefined) return nothing;
+    if (replayCommands(replay) === undefined || branch === undefined || model.lesson !== undefined) return experiment;
     const status = this.#replay?.status;
     const back: readonly Command[] = [{ do: "switch", branch }, { do: "seek", at: moment }];
     const why = status === "busy" ? t("ui.whyNot.replay.busy") : whyNot({ do: "branch" }, model);
     const press = (): void => void (why === undefined && (this.#replay ? this.#return() : this.#show(replay, back)));
     const label = t(status === undefined || status === "busy" ? "ui.whyNot.replay" : "ui.whyNot.replay.back");
     return html`
+      ${experiment}
       <p class="row replay" data-status=${status ?? nothing}>
-        <span class="hint" role="status">${why ?? t(`ui.whyNot.replay.${status ?? "what"}`)}</span>
+        <span class="hint" role="status">${why ?? (status === undefined ? nothing : t(`ui.whyNot.replay.${status}`))}</span>
         ${chip({ label, why, press, look: status === "shown" ? "primary" : "" })}
       </p>
     `;
@@ -278,7 +284,7 @@ export class WhyDialog extends Dialog {
     if (hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>("header button")?.focus();
   }
 
-  #buttons({ remedies = [], deeds = [] }: Claim | Cause, model: Model): readonly TemplateResult[] {
+  #buttons({ remedies = [], deeds = [] }: Claim, model: Model): readonly TemplateResult[] {
     return remedies.map((command, i) => this.act(deeds[i] ?? command.do, command, model, { look: i === 0 ? "primary" : "" }));
   }
 
