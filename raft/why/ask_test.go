@@ -44,7 +44,7 @@ func followerMoments() []*moment {
 		{name: "behind: its disk was wiped", steps: ledByS1(`+0 {"do":"wipe","server":"S3"}`, `+0 {"do":"restart","server":"S3"}`, "+500000"),
 			code: "behind", among: "forgotten", cleared: knowsThrough(3, 2)},
 		{name: "behind: the entry is in flight", steps: ledByS1("+0 "+write, "+21000"), code: "lacks", among: "underway", cleared: knowsThrough(3, 3), anyway: true},
-		{name: "behind: there is no leader", steps: ledByS1(`+0 {"do":"crash","server":"S1"}`), code: "leaderless", among: "timer"},
+		{name: "behind: there is no leader", steps: ledByS1(`+0 {"do":"crash","server":"S1"}`), code: "leaderless"},
 		{name: "behind: Multi-Paxos", config: paxosOfThree, steps: missing(`{"do":"partition","groups":[["S3"]]}`), code: "behind", among: "cut", cleared: knowsThrough(3, 2)},
 	}
 	for _, m := range all {

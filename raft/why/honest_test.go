@@ -33,7 +33,7 @@ func TestAnswersClaimOnlyWhatTheyKnow(t *testing.T) {
 			5000 "restart","server":"S2"
 			5000 "restart","server":"S3"`, 7000, why.Query{Question: why.Progress}, []string{"Entries are being committed."}, "S2"},
 		"an entry that is committed": {nil, written + `
-			460 "crash","server":"S1"`, 470, why.Query{Question: why.Commit, Index: 2}, []string{"Entry 2 was committed"}, "crashed"},
+			460 "crash","server":"S1"`, 470, why.Query{Question: why.Commit, Index: 2}, []string{"Entry 2 was committed", "S1 crashed while it was the leader"}, "isn't committed"},
 		"a crash that is over": {nil, `
 			300 "crash","server":"S3"` + written + `
 			800 "restart","server":"S3"

@@ -140,8 +140,8 @@ func TestCausesThatOnlyActTogether(t *testing.T) {
 		1200 "write","key":"x","value":"2","to":"S1"`, 2000)
 	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1}))
 	a := s.ask(why.Query{Question: why.Write, Operation: 2}, "S3's disk was slow (120 ms per write)", "The write took")
-	if short := i18n.For(i18n.English).Summary(&a); strings.Contains(short.Rule, "replay") || !strings.Contains(short.Tested, "the wait was shorter") {
-		t.Errorf("the replays belong in the details: %+v", short)
+	if short := i18n.For(i18n.English).Summary(&a); strings.Contains(short.Rule, "replay") || !strings.Contains(short.Tested, "In that replay, the request took 66 ms.") {
+		t.Errorf("the replay belongs in the experiment: %+v", short)
 	}
 	s.blames(a, "slowDisk S3", "down S2")
 
@@ -277,9 +277,9 @@ func TestFormerMembers(t *testing.T) {
 		500 "crash","server":"S2"
 		550 "restart","server":"S3"
 		600 "force","server":"S3","lose":true`, 1500)
-	a := s.ask(why.Query{Question: why.Commit, Server: 1, Index: 2}, "given up", "wipe S1's disk")
+	a := s.ask(why.Query{Question: why.Commit, Server: 1, Index: 2}, "given up")
 	s.blames(a, "forced S3")
-	if s.follow(a); a.Code != "abandoned" || s.ask(why.Query{Question: why.Behind, Server: 1}).Code != "current" {
+	if s.follow(s.ask(why.Query{Question: why.Behind, Server: 1}, "wipe S1's disk")); a.Code != "abandoned" || len(advised(a)) > 0 || s.ask(why.Query{Question: why.Behind, Server: 1}).Code != "current" {
 		t.Error(text(a))
 	}
 

@@ -74,8 +74,8 @@ func rareCommits() []*moment {
 		{name: "commit: only a learner is left who has it", steps: []string{"+1000000", `+0 {"do":"addServer","server":"S6","learner":true}`, "+500000", `+0 {"do":"partition","groups":[["L","S6"]]}`, "+0 " + write, "+70000",
 			`+0 {"do":"wipe","server":"L"}`, `+0 {"do":"healAll"}`}, ask: askCommit(3, 6), code: "noLeader"},
 		{name: "commit: only the one that is down has it", steps: append(alone(write)[:3:3], "+30000", `+0 {"do":"crash","server":"L"}`, `+0 {"do":"healAll"}`), ask: askCommit(2, 0), code: "noLeader", among: "mayLose", cleared: committed(2, 0)},
-		{name: "commit: a removal that another leads without", steps: alone(`{"do":"delete","key":"x","to":"L"}`), ask: old, code: "doomed", among: "cut"},
-		{name: "commit: a comparison that another leads without", steps: alone(`{"do":"cas","key":"x","expect":"","value":"1","to":"L"}`), ask: old, code: "doomed", among: "cut", cleared: written("1"), anyway: true},
+		{name: "commit: a removal that another leads without", steps: alone(`{"do":"delete","key":"x","to":"L"}`), ask: old, code: "doomed"},
+		{name: "commit: a comparison that another leads without", steps: alone(`{"do":"cas","key":"x","expect":"","value":"1","to":"L"}`), ask: old, code: "doomed", cleared: written("1"), anyway: true},
 	}
 	for _, m := range all {
 		m.within = cmp.Or(m.within, 5*second)

@@ -49,7 +49,7 @@ func TestShortAnswersReportTheResult(t *testing.T) {
 		"many retries": {1, nil, newVoter + `
 			2001 "write","key":"x","value":"1","to":"S1"`, 5000, why.Query{Question: why.Write}, []string{"The write was committed", "took effect once"}},
 		"a lost majority":                {3, nil, lostMajority, 2600, leader, []string{"The cluster has had no working leader for 2 s.", "restart any one", "force a new cluster from S3", "loses 2 committed"}},
-		"a lost majority in Multi-Paxos": {3, paxosOfThree, lostMajority, 2600, leader, []string{"The cluster has had no", "can lose chosen values"}},
+		"a lost majority in Multi-Paxos": {3, paxosOfThree, lostMajority, 2600, leader, []string{"The cluster has had no", "S1 and S2 are down"}},
 		"a slow election that goes on":   {3, nil, lostMajority, 2600, why.Query{Question: why.Slow}, []string{"The cluster has had no working leader for 2 s.", "S1 and S2 are down"}},
 		"a value without Prepare": {3, paxosOfThree, `
 			300 "write","key":"x","value":"1","to":"S1"`, 1000, write, []string{"The write succeeded", "in ballot 1.1"}},

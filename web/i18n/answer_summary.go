@@ -55,7 +55,7 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 	for i := range record.Ends {
 		s.Lead = p.sentences(s.Lead, p.Claim(&record.Ends[i]))
 	}
-	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "learners"), faults)
+	s.Rule = p.sentences(p.claims(a, "excluded", "catchingUp", "reinstalls"), s.Rule, p.claims(a, "learners"), faults)
 	s.Advice = spaced(p.advice(a))
 	if len(a.Causes) > 0 {
 		var causes []string
@@ -74,7 +74,7 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
 	for i := range record.Faults {
 		c := &record.Faults[i]
-		if fact := a.Principle; repeatsEnds(c, record.Ends) && a.Lead.Code != c.Code ||
+		if fact := a.Principle; c.Until != 0 && repeatsEnds(c, record.Ends) ||
 			fact != nil && fact.Code == "forgotten" && fact.Reason == c.Code && slices.Equal(c.Servers, []raft.NodeID{fact.Server}) {
 			continue
 		}
@@ -128,7 +128,7 @@ func (p *Printer) experiment(a *why.Answer) string {
 	}
 	fields := p.claimFields(&a.Lead.Facts)
 	fields["took"] = rounded(a.Replay.Took)
-	return spaced(p.fill("why.experiment", map[string]any{"without": slices.Compact(without), "result": p.fill("why.instead."+a.Lead.Code, fields)}))
+	return spaced(p.fill("why.experiment", map[string]any{"without": strings.Join(slices.Compact(without), p.T("why.experiment.and")), "result": p.fill("why.instead."+a.Lead.Code, fields)}))
 }
 
 // sentence turns a clause into a sentence.

@@ -12,7 +12,7 @@ import (
 type TimeBar struct {
 	Title   string  `json:"title"`
 	Rows    []Stage `json:"rows"`
-	Without *Stage  `json:"without,omitempty"` // the same wait in the replay without the cause
+	Without *Stage  `json:"without,omitempty"` // the same wait in the replay
 }
 
 // Stage is a row of a TimeBar. Start and Share are fractions of the total.

@@ -23,7 +23,7 @@ func TestRoundedTimesAddUp(t *testing.T) {
 	}
 	want := []string{
 		"The write took 152 ms", "Client → S1, 10 ms", "S1 → S3: AppendEntries (2 times), 21 ms",
-		"S3's disk is busy with other writes, under 1 ms", "S3 writes to disk, 121 ms", "Without the cause, 51 ms",
+		"S3's disk is busy with other writes, under 1 ms", "S3 writes to disk, 121 ms", "In the replay, 51 ms",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

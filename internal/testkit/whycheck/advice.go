@@ -57,7 +57,7 @@ func (a *answer) strays() (stray []string) {
 	case question != "slow":
 	case a.Operation != 0:
 		question = map[bool]string{false: "write", true: "read"}[a.Goal != nil && a.Goal.Code == "lease"]
-	case slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == "position" }):
+	case a.Code == "behind", a.Code == "lacks":
 		question = "behind"
 	default:
 		question = "leader"

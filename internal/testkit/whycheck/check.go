@@ -15,11 +15,11 @@ import (
 )
 
 type answer struct {
-	Question  string
-	Server    raft.NodeID
-	Index     raft.Index
-	Claims    []claim
-	Obstacles []struct {
+	Question, Code string
+	Server         raft.NodeID
+	Index          raft.Index
+	Claims         []claim
+	Obstacles      []struct {
 		Code     string
 		Take     int
 		Remedies []command

@@ -242,6 +242,7 @@ func (p *pursuit) observe(e *sim.Event) {
 			seen = p.matches(e.Entry, &p.facts)
 			p.spoiled = p.spoiled || !seen
 		}
+		p.spoiled = p.spoiled || p.Code == "catchUp" && p.LogTerm != 0 && e.Entry.Index == p.Index && !p.matches(e.Entry, &p.facts)
 		seen = seen || p.Code == "effect" && carries(e.Entry, p.subject)
 	case sim.RoleChanged:
 		seen = p.Code == "campaign" && e.Server == p.Server && (e.Fact.Role == raft.Candidate || e.Fact.Role == raft.PreCandidate)

@@ -15,6 +15,8 @@ type disk struct {
 	idle    raft.Micros // when the last write completed
 	began   raft.Micros // when the disk started on that write
 	last    *step       // that write
+
+	ballots map[paxos.Slot]paxos.Ballot // of the Multi-Paxos values that it has been given
 }
 
 // change is what a step has to persist.
@@ -41,6 +43,13 @@ func (d *disk) observeChange(e *sim.Event, s *step) {
 		d.pending = append(d.pending, change{step: s, snapshot: true})
 		return
 	case e.Kind == sim.Accepted && e.Paxos.OK && e.Paxos.Own != e.Paxos.Ballot, e.Kind == sim.Chosen && e.Paxos.Reason == paxos.ReasonTold:
+		if e.Kind == sim.Chosen && d.ballots[e.Paxos.Slot] == e.Paxos.Ballot { // it has this value already
+			return
+		}
+		if d.ballots == nil {
+			d.ballots = map[paxos.Slot]paxos.Ballot{}
+		}
+		d.ballots[e.Paxos.Slot] = e.Paxos.Ballot
 		c.first, c.last = raft.Index(e.Paxos.Slot), raft.Index(e.Paxos.Slot)
 	default:
 		return

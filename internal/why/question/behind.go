@@ -28,7 +28,8 @@ func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.In
 		index = leader.LastIndex()
 	}
 	position := func(s *view.Server) {
-		a.Say(answer.Present, "position", answer.Facts{Server: s.ID, Index: s.LastIndex(), PeerIndex: s.CommitIndex})
+		last := s.Base() + raft.Index(len(s.Shown.Log)) // without the empty slots that a Multi-Paxos server has asked about
+		a.Say(answer.Present, "position", answer.Facts{Server: s.ID, Index: last, PeerIndex: s.CommitIndex})
 	}
 	if s.Up {
 		position(s)

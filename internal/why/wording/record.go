@@ -9,6 +9,7 @@ import (
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // outages are the faults that take a server away from the others. Any search finds only as many of them as it takes to
@@ -47,7 +48,7 @@ func (r *recorder) asksAboutLeaders() bool {
 
 // waited reports whether the outcome is a wait that needs an explanation.
 func (r *recorder) waited() bool {
-	return r.isAbout(waits...) && (len(r.a.Causes) > 0 || r.a.Asks() || r.s.Until-r.s.Since > cause.Noticeable)
+	return r.isAbout(waits...) && (len(r.a.Causes) > 0 || r.a.Asks() || pick(r.a, "stalls") != nil || r.s.Until-r.s.Since > cause.Noticeable)
 }
 
 // endOf returns the event that ended a leadership: the leader's own, or else the election of the next leader.
@@ -200,7 +201,7 @@ func (r *recorder) pastOutages() (all []answer.Culprit) {
 			}
 		}
 		c.Until, c.Partly, c.Remedies = cmp.Or(c.Until, r.Now), false, nil
-		if began >= ended && episodes > 1 {
+		if began >= ended && began > c.At {
 			c.Count = episodes
 		}
 		if c.Code != "cut" {
@@ -226,7 +227,10 @@ func (r *recorder) conditions(told []answer.Culprit) (all []answer.Culprit) {
 		return slices.ContainsFunc(list, func(c answer.Culprit) bool { return c.Code == code })
 	}
 	for _, c := range r.a.Causes {
-		isCommand := slices.Contains([]string{"timeout", "align", "transfer", "tampered", "membership", "workload"}, c.Code) && c.Reason != "late"
+		isCommand := slices.Contains([]string{"timeout", "align", "transfer", "tampered", "membership", "workload"}, c.Code)
+		if c.Reason == "late" || c.Reason == sim.DoRemoveServer && slices.Contains(c.Servers, r.s.Outcome.Server) { // the run shows its effect
+			isCommand = false
+		}
 		if has(told, c.Code) || r.a.Replay != nil && (isCommand || slices.Contains(outages, c.Code) && c.Code != "wiped") {
 			continue
 		}
