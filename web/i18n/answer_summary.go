@@ -72,6 +72,7 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 
 // faults returns a sentence for each fault on record, unless another sentence says the same.
 func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
+	var clauses []string
 	for i := range record.Faults {
 		c := &record.Faults[i]
 		if fact := a.Principle; c.Until != 0 && repeatsEnds(c, record.Ends) ||
@@ -80,7 +81,10 @@ func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
 		}
 		clause := p.cause(c, true)
 		if c.Count > 1 && slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code) {
-			clause = p.T("why.atTimes", A("clause", clause))
+			if clauses = append(clauses, clause); i+1 < len(record.Faults) && record.Faults[i+1].Code == "cut" && c.Code == "cut" && record.Faults[i+1].Count > 1 {
+				continue // the parts of several partitions share a sentence
+			}
+			clause, clauses = p.T("why.atTimes", A("clause", p.clauses(clauses))), nil
 		}
 		text = p.sentences(text, p.sentence(spaced(clause)))
 	}
@@ -127,7 +131,7 @@ func (p *Printer) experiment(a *why.Answer) string {
 		without = append(without, p.fill(p.causeKey("why.without.", &a.Causes[i]), p.claimFields(&a.Causes[i].Facts)))
 	}
 	fields := p.claimFields(&a.Lead.Facts)
-	fields["took"] = rounded(a.Replay.Took)
+	fields["took"], fields["until"] = rounded(a.Replay.Took), p.moment(a.Replay.Until)
 	return spaced(p.fill("why.experiment", map[string]any{"without": strings.Join(slices.Compact(without), p.T("why.experiment.and")), "result": p.fill("why.instead."+a.Lead.Code, fields)}))
 }
 

@@ -272,7 +272,8 @@ func (p *present) confirm(a *answer) (wrong []string) {
 	if differs := p.undeclared(a, cfg, real); differs != "" {
 		wrong = append(wrong, "the replay also differs in "+differs)
 	}
-	if opened, _ := p.rerun(cfg, shown.From, shown.Actions, shown.Until, 0); opened.stillShows(a.Lead, p.Run, shown.From) {
+	opened, _ := p.rerun(cfg, shown.From, shown.Actions, shown.Until, 0)
+	if opened.stillShows(a.Lead, p.Run, shown.From) || a.Lead.Code == "noLeader" && !isLed(opened.Cluster) {
 		wrong = append(wrong, "the run that the reader opens still shows the outcome ("+a.Lead.Code+")")
 	}
 	m := measure{lead: a.Lead, real: p.Run, from: shown.From, until: end}
@@ -291,6 +292,8 @@ func (p *present) confirm(a *answer) (wrong []string) {
 		return !slices.ContainsFunc([]int{101, 102, 103, 104, 105, 106}, func(variant int) bool { return isGone(actions, variant) != want })
 	}
 	switch size, _ := m.of(other); {
+	case a.Lead.Code == "noLeader" && size == forever && shown.Until > end+outlook: // the answer only says that there is a leader by then
+		return wrong
 	case !isGone(shown.Actions, 0):
 		return append(wrong, fmt.Sprintf("the outcome (%s) measures %d in the replay and %d in the run", a.Lead.Code, size, actual))
 	case shown.Took != 0 && size != int64(shown.Took):

@@ -32,6 +32,10 @@ var rareRuns = []struct {
 		200 "crash","server":"S3"
 		300 ` + writeX + `
 		600 "force","server":"S3","lose":true`},
+	{why.Query{Question: why.Commit, Server: 1, Index: 2}, 1501, `
+		500 "partition","groups":[["S1"]]
+		510 ` + writeX + `
+		1500 "healAll"`},
 	{aboutLeader, 1500, `
 		200 "configure","preVote":true
 		500 "cut","from":"S1","to":"S3"

@@ -113,6 +113,7 @@ type answerBody struct {
 	Text      string         `json:"text"`
 	Summary   i18n.Summary   `json:"summary"`
 	TimeBar   *i18n.TimeBar  `json:"timeBar,omitempty"`
+	Record    *recordBody    `json:"record,omitempty"`
 	Causes    []causeBody    `json:"causes,omitempty"`
 	Claims    []claimBody    `json:"claims"`
 	Obstacles []obstacleBody `json:"obstacles"`
@@ -122,6 +123,11 @@ type answerBody struct {
 type claimBody struct {
 	why.Claim
 	claimText
+}
+
+type recordBody struct {
+	Ends   []claimBody `json:"ends,omitempty"`
+	Faults []causeBody `json:"faults,omitempty"`
 }
 
 type causeBody struct {
@@ -162,6 +168,15 @@ func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 			without = replay.Took
 		}
 		body.TimeBar = new(p.TimeBar(path, without))
+	}
+	if record := a.Answer.Record; record != nil {
+		body.Record = &recordBody{}
+		for _, c := range record.Ends {
+			body.Record.Ends = append(body.Record.Ends, claimBody{c, claimText{Text: p.Claim(&c), Labels: labels(c.Events, p)}})
+		}
+		for _, c := range record.Faults {
+			body.Record.Faults = append(body.Record.Faults, causeBody{Culprit: c, Labels: labels(c.Events, p)})
+		}
 	}
 	for _, c := range a.Answer.Causes {
 		body.Causes = append(body.Causes, causeBody{c, labels(c.Events, p), deeds(c.Remedies, p)})

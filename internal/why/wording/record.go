@@ -157,6 +157,11 @@ func (r *recorder) presentOutages() (all []answer.Culprit) {
 		c.Remedies = nil
 		all = append(all, c)
 	}
+	for _, x := range r.suspects { // cite the commands behind them
+		if i := slices.IndexFunc(all, func(c answer.Culprit) bool { return c.Code == x.Code }); i >= 0 && x.Code != "loss" && x.Lasts() && r.touches(&x.Facts) {
+			all[i].Events = answer.Latest(append(all[i].Events, x.Events...))
+		}
+	}
 	return all
 }
 

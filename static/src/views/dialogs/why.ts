@@ -202,7 +202,9 @@ export class WhyDialog extends Dialog {
     const { question, claims, reach } = answer;
     const evidence = claims.filter((claim) => claim.remedies === undefined || isSummarized(claim, answer));
     const isAboutMajority = question === "leader" || question === "commit" || question === "progress";
-    const links = (answer.causes ?? []).flatMap((cause) => this.#links(cause));
+    const { ends = [], faults = [] } = answer.record ?? {};
+    const isNew = ({ events = [] }: Cause): boolean => !events.every(({ seq }) => ends.some((end) => end.events?.some((cited) => cited.seq === seq)));
+    const links = [...ends, ...faults.filter(isNew)].flatMap((fact) => this.#links(fact));
     return html`
       ${links.length === 0 ? nothing : html`<p class="culprits">${links.slice(0, maxLinks)}</p>`}
       <details class="evidence">
