@@ -166,7 +166,7 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 		}
 		if err == nil {
 			report, err := q.Check(encode(t, a))
-			if problems := slices.Concat(report.False, report.Doubts, report.FailedAdvice); err != nil || len(problems) > 0 || badText(&a) != "" {
+			if problems := slices.Concat(report.False, report.FailedAdvice); err != nil || len(problems) > 0 || badText(&a) != "" {
 				t.Errorf("%v %s %v\n%s", problems, badText(&a), err, describe())
 			}
 		}

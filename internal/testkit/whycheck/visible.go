@@ -58,8 +58,9 @@ func (r *Run) stillShows(c *claim, real *Run, from raft.Micros) bool {
 			return wins(e) && e.at >= real.Now()-c.Span && r.past.before(e).has(func(e *event) bool { return e.becomes(raft.Leader) })
 		})) >= c.Count
 	case "lagging":
-		_, _, up := r.RoleOf(c.Server)
-		return c.At == 0 && (!up || r.lagAt(c.Server, r.Now()) > int64(r.Now()-real.Now()))
+		own, up := r.StatusOf(c.Server) // a restart restores the commit index of its snapshot
+		lacks := r.past.has(func(e *event) bool { return e.kind == sim.Committed && e.Index > own.CommitIndex })
+		return c.At == 0 && (!up || lacks && r.lagAt(c.Server, r.Now()) > int64(r.Now()-real.Now()))
 	case "noReply":
 		o := real.operation(c.Operation)
 		same := r.past.first(func(e *event) bool {

@@ -60,8 +60,11 @@ func blame(v *view.View, a *answer.Answer, s *Symptom, w *rewinder) *Symptom {
 	if s.Outcome.At == 0 && len(s.recorded) == 0 && (len(a.Causes) == 0 || complete && a.Anyway == 0 && !accountFor(v, a, standing)) {
 		a.Causes, a.Replay = standing, nil
 	}
-	if s.Outcome.Code == "noTimeout" { // the replay has a shorter timer, but that needn't have run out either
+	if s.Outcome.Code == "noTimeout" && a.Replay != nil { // the replay has a shorter timer, but that needn't have run out either
 		a.Replay = nil
+		a.Causes = slices.DeleteFunc(a.Causes, func(c answer.Culprit) bool { // only the timer's own settings speak for themselves
+			return !slices.Contains([]string{"timing", "equal", "narrow", "sluggish"}, c.Code)
+		})
 	}
 	for i := range a.Causes {
 		c := &a.Causes[i]

@@ -223,7 +223,7 @@ export class WhyDialog extends Dialog {
   #replayRow({ replay, moment, summary: { tested } }: Answer, model: Model): TemplateResult | typeof nothing {
     const { words: { t }, travel: { branch } } = model;
     if (replay === undefined) return nothing;
-    const experiment = html`<p class="experiment">${tested}</p>`;
+    const experiment = html`<p class="experiment hint">${tested}</p>`;
     // A lesson's player decides where its run goes.
     if (replayCommands(replay) === undefined || branch === undefined || model.lesson !== undefined) return experiment;
     const status = this.#replay?.status;
@@ -234,8 +234,8 @@ export class WhyDialog extends Dialog {
     return html`
       ${experiment}
       <p class="row replay" data-status=${status ?? nothing}>
-        <span class="hint" role="status">${why ?? (status === undefined ? nothing : t(`ui.whyNot.replay.${status}`))}</span>
         ${chip({ label, why, press, look: status === "shown" ? "primary" : "" })}
+        <span class="hint" role="status">${why ?? (status === undefined ? nothing : t(`ui.whyNot.replay.${status}`))}</span>
       </p>
     `;
   }
