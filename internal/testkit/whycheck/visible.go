@@ -64,7 +64,8 @@ func (r *Run) stillShows(c *claim, real *Run, from raft.Micros) bool {
 	case "noReply":
 		o := real.operation(c.Operation)
 		same := r.past.first(func(e *event) bool {
-			return e.kind == sim.Invoked && !e.operation.Workload && e.at == o.Invoked && e.operation.Client == o.Client && e.operation.Key == o.Key
+			return e.kind == sim.Invoked && !e.operation.Workload && e.at == o.Invoked && e.operation.Op == o.Op && e.operation.Key == o.Key &&
+				e.operation.Value == o.Value // the replay may give the request to another client
 		})
 		return same != nil && slices.Contains([]string{"", string(sim.OutcomeUnknown)}, string(r.operation(same.operation.ID).Outcome))
 	case "refusedVote":
