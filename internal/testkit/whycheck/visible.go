@@ -63,10 +63,13 @@ func (r *Run) stillShows(c *claim, real *Run, from raft.Micros) bool {
 		return c.At == 0 && (!up || lacks && r.lagAt(c.Server, r.Now()) > int64(r.Now()-real.Now()))
 	case "noReply":
 		o := real.operation(c.Operation)
-		same := r.past.first(func(e *event) bool {
-			return e.kind == sim.Invoked && !e.operation.Workload && e.at == o.Invoked && e.operation.Op == o.Op && e.operation.Key == o.Key &&
-				e.operation.Value == o.Value // the replay may give the request to another client
-		})
+		// The replay may give the request to another client, and equal requests can share an instant.
+		equal := func(e *event) bool {
+			own := &e.operation
+			return e.kind == sim.Invoked && !own.Workload && e.at == o.Invoked && own.Op == o.Op && own.Key == o.Key && own.Value == o.Value
+		}
+		earlier := real.past.count(func(e *event) bool { return equal(e) && e.operation.ID < o.ID })
+		same := r.past.first(func(e *event) bool { return equal(e) && r.past.before(e).count(equal) == earlier })
 		return same != nil && slices.Contains([]string{"", string(sim.OutcomeUnknown)}, string(r.operation(same.operation.ID).Outcome))
 	case "refusedVote":
 		return r.past.has(func(e *event) bool { return e.at >= max(from, c.At-r.Settings().ElectionTimeout[1]) && refuses(e, c) })
