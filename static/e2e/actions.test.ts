@@ -15,7 +15,8 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-const sampleSize = process.env["SWEEP"] === "all" ? Infinity : 5;
+// A cluster has at most 200 branches, and each action leaves up to three, so the whole sweep is dealt out to several.
+const [parts, sampleSize] = process.env["SWEEP"] === "all" ? [3, Infinity] : [1, 5];
 
 /** The possible actions that change the cluster, by kind. */
 function actionsIn(state: State): ReadonlyMap<string, readonly Intent[]> {
@@ -54,8 +55,14 @@ const modes: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
   "in manual mode": (v) => v.act({ do: "manual", on: true }),
 };
 
-for (const [mode, enter] of Object.entries(modes)) {
-  test(`each action responds, leaves the ring in view and can be undone: ${mode}`, async ({ still }) => {
+const runs = Object.entries(modes).flatMap(([mode, enter]) =>
+  Array.from({ length: parts }, (_, part) => ({ mode, enter, part })),
+);
+
+for (const { mode, enter, part } of runs) {
+  test(`each action responds, leaves the ring in view and can be undone: ${mode}, part ${part + 1}`, async ({
+    still,
+  }) => {
     const v = await still(
       { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" },
       { seed: 7, panels: ["settings"] },
@@ -77,7 +84,8 @@ for (const [mode, enter] of Object.entries(modes)) {
     const kinds = [...(await current()).keys()].map((kind) => [random.between(0, 1e6), kind] as const);
     assert.ok(kinds.length > 40, `only ${kinds.length} kinds of action`);
     const faults: string[] = [];
-    for (const [, kind] of kinds.sort(([a], [b]) => a - b).slice(0, sampleSize)) {
+    const share = kinds.sort(([a], [b]) => a - b).filter((_, i) => i % parts === part);
+    for (const [, kind] of share.slice(0, sampleSize)) {
       await v.act({ do: "rewind", at: start, actions: kept });
       await enter(v);
       const { seq } = await v.keyframe();
