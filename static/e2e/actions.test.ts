@@ -35,13 +35,14 @@ function actionsIn(state: State): ReadonlyMap<string, readonly Intent[]> {
   return kinds;
 }
 
-/** What the card says and the picture shows, without what only moves with time. */
-function shown(v: Visit): Promise<string> {
-  return v.page.evaluate(() => {
+/** What the card says and the picture shows, without what only moves with time, unless the action is about timers. */
+function shown(v: Visit, kind: string): Promise<string> {
+  return v.page.evaluate((withTimers) => {
+    const arcs = [...document.querySelectorAll("pg-ring .timer")].map((one) => withTimers && one.getAttribute("d"));
     const texts = [...document.querySelectorAll("pg-narration h2, pg-narration li, pg-narration .point, pg-standing")];
     const marks = [...document.querySelectorAll<SVGElement>("pg-ring :is([data-server], [data-link], [data-message])")];
-    return JSON.stringify([texts.map((one) => one.textContent), marks.map((one) => ({ ...one.dataset }))]);
-  });
+    return JSON.stringify([texts.map((one) => one.textContent), marks.map((one) => ({ ...one.dataset })), arcs]);
+  }, kind.endsWith("timers"));
 }
 
 const modes: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
@@ -94,13 +95,14 @@ for (const { mode, enter, part } of runs) {
       const alike = (await current()).get(kind) ?? [];
       const intent = alike[random.between(0, alike.length)];
       assert.ok(intent, kind);
-      const [before, count] = [await shown(v), await actions()];
+      const [before, count] = [await shown(v, kind), await actions()];
       const holds = async (what: string, check: () => Promise<boolean>): Promise<void> => {
         for (let frame = 0; frame < 300; frame++, await v.frame()) if (await check()) return;
         faults.push(`${JSON.stringify(commandsOf(intent))}: ${what}`);
       };
+      const sent = commandsOf(intent).filter(changesCluster).length;
       const fetched = v.page.waitForResponse(
-        async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length > count,
+        async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length >= count + sent,
       );
       await v.page.evaluate(
         (detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })),
@@ -108,7 +110,7 @@ for (const { mode, enter, part } of runs) {
       );
       await fetched;
       await v.drawn();
-      await holds("nothing responds", async () => (await shown(v)) !== before);
+      await holds("nothing responds", async () => (await shown(v, kind)) !== before);
       await holds("the ring is covered", async () => (await coveredServers(v.page)).length === 0);
       await v.page.getByTestId("undo").click();
       await holds("Undo doesn't return", async () => (await actions()) === count);
