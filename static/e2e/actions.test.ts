@@ -112,7 +112,10 @@ for (const { mode, enter, part } of runs) {
       await v.drawn();
       await holds("nothing responds", async () => (await shown(v, kind)) !== before);
       await holds("the ring is covered", async () => (await coveredServers(v.page)).length === 0);
-      await v.page.getByTestId("undo").click();
+      const undo = v.page.getByTestId("undo");
+      const name = (intent.kind === "sequence" && intent.name) || "";
+      await holds("Undo doesn't name it", async () => (await undo.getAttribute("title"))?.includes(name) === true);
+      await undo.click();
       await holds("Undo doesn't return", async () => (await actions()) === count);
     }
     assert.deepEqual(faults, []);

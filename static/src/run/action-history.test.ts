@@ -50,3 +50,9 @@ test("the actions of one click are undone together, even if they arrive one by o
   move(history, 20, [write, cut], { id: 3, at: 20, end: 20 });
   assert.deepEqual([history.undone, history.lastAt(20)], [[crash, restart], [cut]]);
 });
+
+test("staggered timers are undone with the fault of the same instant, as in the tour, and otherwise alone", () => {
+  const spread = { at: 20, do: "spread" };
+  const after = (deed: Deed) => move(new ActionHistory(), 20, [deed, spread]).lastAt(20);
+  assert.deepEqual([after(crash), after({ at: 20, do: "manual" })], [[crash, spread], [spread]]);
+});

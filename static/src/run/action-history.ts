@@ -71,7 +71,8 @@ export class ActionHistory {
   /** The tour spreads the timers along with a fault. */
   #isJoined(index: number): boolean {
     const [before, action] = [this.all[index - 1], this.all[index]];
-    return this.#joined.has(this.#key(index)) || (action?.do === "spread" && action.at === before?.at);
+    const isFault = before?.do === "crash" || before?.do === "partition";
+    return this.#joined.has(this.#key(index)) || (isFault && action?.do === "spread" && action.at === before.at);
   }
 
   #clickFrom(first: number): readonly Deed[] {
