@@ -159,13 +159,13 @@ func TestCacheEvictsTheLeastRecentlyUsed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeRunner()
 		f.mustFinish(t, requestWithSeed(t, 1))
-		f.cache.limit = 2 * f.cache.bytes
+		f.limit = 2 * bytesFor(500)
 		for _, seed := range []int{2, 1, 3, 1} {
 			f.mustFinish(t, requestWithSeed(t, seed))
 		}
 		f.wantSimulated(t, 1500)
-		if f.cache.bytes > f.cache.limit || len(f.cache.entries) != 2 {
-			t.Errorf("%d entries take %d of %d bytes", len(f.cache.entries), f.cache.bytes, f.cache.limit)
+		if _, ok := f.cache.Get(requestWithSeed(t, 2).Key()); ok {
+			t.Error("the cache holds three results, but has room for two")
 		}
 		// A client whose runs were evicted can still continue.
 		request := requestWithSeed(t, 2)
@@ -182,10 +182,8 @@ func TestAPlotFinishesWhenTheCacheHasNoRoom(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeRunner()
 		f.mustFinish(t, requestWithSeed(t, 1))
-		if (&Handlers{runner: f.runner}).DropCache(); f.cache.bytes != 0 {
-			t.Errorf("%d bytes are left after dropping the cache", f.cache.bytes)
-		}
-		f.cache.limit = 0
+		(&Handlers{runner: f.runner}).DropCache()
+		f.limit = 0
 		ctx, cancel := context.WithTimeout(t.Context(), 1000*runTime)
 		defer cancel()
 		if _, err := f.finish(ctx, requestWithSeed(t, 1)); err != nil {

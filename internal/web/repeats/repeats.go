@@ -19,6 +19,7 @@ import (
 	"raftplayground/internal/budget"
 	"raftplayground/internal/experiment/repeat"
 	"raftplayground/internal/experiment/repeat/report"
+	"raftplayground/internal/web/cache"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
 	"raftplayground/raft"
@@ -43,8 +44,17 @@ type Handlers struct {
 	Batch  *budget.Batch
 	Memory budget.Memory
 
-	cache cache
+	cache cache.Cache[cacheKey, []byte] // responses, for a class that repeats the same run
 }
+
+type cacheKey struct {
+	digest        string
+	done          int
+	lang, baseURL string
+}
+
+// DropCache frees the cached responses.
+func (h *Handlers) DropCache() { h.cache.Drop() }
 
 // Part is the response: the outcomes of some of the runs.
 type Part struct {
@@ -76,7 +86,7 @@ func (h *Handlers) Repeat(w http.ResponseWriter, r *http.Request, s *session.Ses
 	}
 	printer, baseURL := httpx.Printer(r), h.Site.BaseURL(r)
 	key := cacheKey{q.digest, q.done, printer.Lang(), baseURL}
-	body, ok := h.cache.get(key)
+	body, ok := h.cache.Get(key)
 	if !ok {
 		part, err := h.simulate(r.Context(), scenario, q, printer, baseURL)
 		if err != nil {
@@ -85,7 +95,9 @@ func (h *Handlers) Repeat(w http.ResponseWriter, r *http.Request, s *session.Ses
 		if body, err = json.Marshal(part); err != nil {
 			return err
 		}
-		h.cache.put(key, body, h.Memory.Cache())
+		if limit := h.Memory.Cache(); len(body) <= limit/4 {
+			h.cache.Put(key, body, len(body), limit)
+		}
 	}
 	httpx.VaryByLanguage(w)
 	httpx.RawJSON(w, http.StatusOK, body)

@@ -16,6 +16,7 @@ import (
 	"raftplayground/internal/counterexample"
 	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/story"
+	"raftplayground/internal/web/cache"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
@@ -39,7 +40,7 @@ type Handlers struct {
 	Drawing *drawing.Limiter
 	Memory  budget.Memory
 
-	cache cache
+	cache cache.Cache[string, *recorded]
 }
 
 func refOf(r *http.Request) string { return r.URL.Query().Get("story") }

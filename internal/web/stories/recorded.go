@@ -5,7 +5,6 @@ import (
 	"compress/gzip"
 	"context"
 	"slices"
-	"sync"
 
 	"raftplayground/internal/export/story"
 	"raftplayground/web/i18n"
@@ -17,53 +16,18 @@ type recorded struct {
 	gzipped []byte
 	// byAuthor is set if it has text that doesn't come from this site.
 	byAuthor bool
-	size     int
 }
 
-// cache evicts arbitrary entries. That costs a popular story one more replay, so tracking use isn't worth it.
-type cache struct {
-	mu      sync.Mutex
-	entries map[string]*recorded
-	size    int
-}
-
-func (c *cache) get(key string) *recorded {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.entries[key]
-}
-
-func (c *cache) put(key string, r *recorded, limit int) {
-	r.size = len(key) + len(r.gzipped)
+func (r *recorded) bytes() int {
+	size := len(r.gzipped)
 	for _, still := range slices.Concat(r.Chapters, r.Flipped) {
-		r.size += len(still.Picture) + len(still.Caption)
+		size += len(still.Picture) + len(still.Caption)
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.entries == nil {
-		c.entries = map[string]*recorded{}
-	}
-	if c.entries[key] != nil {
-		return
-	}
-	c.size += r.size
-	for other, evicted := range c.entries {
-		if c.size <= limit {
-			break
-		}
-		c.size -= evicted.size
-		delete(c.entries, other)
-	}
-	c.entries[key] = r
+	return size
 }
 
 // DropCache frees the cached recordings and animations.
-func (h *Handlers) DropCache() {
-	c := &h.cache
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.entries, c.size = nil, 0
-}
+func (h *Handlers) DropCache() { h.cache.Drop() }
 
 // recorded replays a story, unless it is cached.
 func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer) (*recorded, error) {
@@ -79,8 +43,8 @@ func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer
 
 // cached returns the cache's entry for a key. If there is none, it calls replay in a slot.
 func (h *Handlers) cached(ctx context.Context, key, ref string, replay func(story.Story) (*recorded, error)) (*recorded, error) {
-	r := h.cache.get(key)
-	if r != nil {
+	r, ok := h.cache.Get(key)
+	if ok {
 		return r, nil
 	}
 	s, err := h.Load(ctx, ref)
@@ -89,11 +53,11 @@ func (h *Handlers) cached(ctx context.Context, key, ref string, replay func(stor
 	}
 	err = h.inSlot(ctx, func() error {
 		// A class opens a link all at once, and an earlier reader may have finished during the wait.
-		if r = h.cache.get(key); r != nil {
+		if r, ok = h.cache.Get(key); ok {
 			return nil
 		}
 		if r, err = replay(s); err == nil {
-			h.cache.put(key, r, h.Memory.Cache())
+			h.cache.Put(key, r, len(key)+r.bytes(), h.Memory.Cache())
 		}
 		return err
 	})

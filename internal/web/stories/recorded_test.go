@@ -35,18 +35,6 @@ func TestMoreReadersCauseNoMoreSimulating(t *testing.T) {
 	}
 }
 
-func TestTheCacheStaysWithinItsLimit(t *testing.T) {
-	const limit = 8000
-	var c cache
-	large := make([]byte, limit/4)
-	for i := range 10 {
-		c.put(fmt.Sprint(i), &recorded{gzipped: large}, limit)
-	}
-	if len(c.entries) != 3 || c.get("9") == nil {
-		t.Errorf("%d entries, want the newest and two others", len(c.entries))
-	}
-}
-
 func BenchmarkReaders(b *testing.B) {
 	for _, readers := range []int{1, 100, 1000} {
 		b.Run(fmt.Sprint(readers), func(b *testing.B) {
