@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
 	"maps"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"slices"
@@ -65,7 +65,7 @@ type attachOptions struct {
 func attachProgram(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	o, err := parseAttach(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP) // a process that is left behind would run for ever
 	defer stop()
@@ -103,13 +103,8 @@ func (o *attachOptions) adapt(ctx context.Context, failure error, stderr io.Writ
 
 func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	o := &attachOptions{}
-	flags := flag.NewFlagSet("playground attach", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, attachUsage)
-		flags.PrintDefaults()
-		fmt.Fprint(stderr, attachCodes)
-	}
+	flags := newFlags("attach", attachUsage, stderr)
+	flags.notes = attachCodes
 	flags.IntVar(&o.Servers, "n", 5, fmt.Sprintf("`number` of servers, from 1 to %d, named n1, n2 and so on", attach.MaxServers))
 	flags.IntVar(&o.Servers, "node-count", 5, "`number` of servers, named n0, n1 and so on as with Maelstrom's --node-count; use instead of -n")
 	ids := flags.Bool("message-ids", true, "add an id field to each message, as Maelstrom does")
@@ -130,11 +125,12 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	flags.BoolVar(&o.opens, "open", true, "open the page in a browser")
 	o.faults = attach.Faults()[:len(attach.Faults())-1]
 	o.work.Reads, o.work.Keys = 0.5, 3
-	if err := flags.Parse(args); err != nil {
+	program, err := flags.parse(args, beforeRest)
+	if err != nil {
 		return nil, err
 	}
-	o.Program, o.OmitIDs, o.ZeroBased = flags.Args(), !*ids, isSet(flags, "node-count")
-	o.WeakServices = isSet(flags, "strong-services") && !o.StrongServices
+	o.Program, o.OmitIDs, o.ZeroBased = program, !*ids, flags.isSet("node-count")
+	o.WeakServices = flags.isSet("strong-services") && !o.StrongServices
 	o.Warn = func(text string) { fmt.Fprintln(stderr, "Warning:", text) }
 	if o.check > 0 {
 		o.work.Clients, o.work.Rate = cmp.Or(o.work.Clients, 5), cmp.Or(o.work.Rate, 50)
@@ -142,12 +138,7 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 		o.Ended = func(why error) { fmt.Fprintln(stderr, "playground: attach:", why) }
 		o.work.Clients, o.work.Rate = cmp.Or(o.work.Clients, 3), cmp.Or(o.work.Rate, 3)
 	}
-	return o, o.complain(flags, stderr)
-}
-
-func isSet(flags *flag.FlagSet, name string) (set bool) {
-	flags.Visit(func(f *flag.Flag) { set = set || f.Name == name })
-	return set
+	return o, o.complain(flags)
 }
 
 func (o *attachOptions) setFaults(value string) error {
@@ -157,7 +148,7 @@ func (o *attachOptions) setFaults(value string) error {
 	}
 	for kind := range strings.SplitSeq(value, ",") {
 		if !slices.Contains(attach.Faults(), kind) {
-			return fmt.Errorf("unknown fault %q", kind)
+			return fmt.Errorf("unknown fault %q; use %s, or none", kind, strings.Join(attach.Faults(), ", "))
 		}
 		o.faults = append(o.faults, kind)
 	}
@@ -165,25 +156,23 @@ func (o *attachOptions) setFaults(value string) error {
 }
 
 // complain looks at what the options say together.
-func (o *attachOptions) complain(flags *flag.FlagSet, stderr io.Writer) error {
+func (o *attachOptions) complain(flags *flagSet) error {
 	share := func(x float64) bool { return x >= 0 && x <= 1 }
 	switch {
 	case len(o.Program) == 0:
-		err := complain(stderr, "attach: specify the program to run, for example: playground attach -n 5 -- ./my-raft\n")
-		flags.Usage()
-		return err
-	case o.ZeroBased && isSet(flags, "n"):
-		return complain(stderr, "attach: use either -n or -node-count, not both")
+		return flags.misuse("specify the program to run, for example: playground attach -n 5 -- ./my-raft")
+	case o.ZeroBased && flags.isSet("n"):
+		return flags.misuse("use either -n or -node-count, not both")
 	case o.ZeroBased && (o.Servers < 1 || o.Servers > attach.MaxServers):
-		return complain(stderr, "attach: -node-count is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
+		return flags.misuse("-node-count is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
 	case o.Servers < 1 || o.Servers > attach.MaxServers:
-		return complain(stderr, "attach: -n is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
+		return flags.misuse("-n is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
 	case o.Network.Latency < 0 || o.Network.Jitter < 0 || o.check < 0:
-		return complain(stderr, "attach: -latency, -jitter and -check must not be negative")
+		return flags.misuse("-latency, -jitter and -check must not be negative")
 	case !share(o.Network.Loss) || !share(o.Network.Duplicate):
-		return complain(stderr, "attach: -loss and -duplicate must be between 0 and 1")
+		return flags.misuse("-loss and -duplicate must be between 0 and 1")
 	case o.work.Clients < 1 || o.work.Clients > 100 || !(o.work.Rate > 0 && o.work.Rate <= 1e5):
-		return complain(stderr, "attach: -clients must be between 1 and 100, and -rate must be greater than 0 and at most 100000")
+		return flags.misuse("-clients must be between 1 and 100, and -rate must be greater than 0 and at most 100000")
 	}
 	return nil
 }
@@ -217,13 +206,30 @@ func (o *attachOptions) run(ctx context.Context, stdout, stderr io.Writer) (code
 	o.TraceEndsWithCheck = true
 	cluster, err := attach.Start(ctx, o.Config)
 	if err != nil {
-		return exitFailed, err
+		return exitFailed, explainStart(err, o.Program[0])
 	}
 	defer func() { err = errors.Join(err, cluster.Close()) }()
 	if o.check == 0 {
 		return o.show(ctx, cluster, trace, stdout, stderr)
 	}
 	return o.judge(ctx, cluster, stdout)
+}
+
+// interpreters are the usual commands for running scripts, by file extension.
+var interpreters = map[string]string{".py": "python3", ".js": "node", ".mjs": "node", ".rb": "ruby", ".sh": "sh", ".jar": "java -jar", ".go": "go run"}
+
+// explainStart says what to do if the program is a file that exists, but that the system couldn't run.
+func explainStart(err error, program string) error {
+	failed, ok := errors.AsType[*os.PathError](err)
+	notInPath := errors.Is(err, exec.ErrNotFound)
+	if info, statErr := os.Stat(program); statErr != nil || info.IsDir() || !notInPath && !(ok && failed.Op == "fork/exec") {
+		return err
+	}
+	interpreter := interpreters[filepath.Ext(program)]
+	if interpreter == "" && notInPath {
+		return fmt.Errorf("%w\nTo run a file in this directory, write its path: playground attach -- ./%s", err, program)
+	}
+	return fmt.Errorf("%w\nName the file's interpreter, or make the file executable: playground attach -- %s %s", err, cmp.Or(interpreter, "INTERPRETER"), program)
 }
 
 // removeEmptyLogs leaves no temporary directory behind for a program that printed nothing.

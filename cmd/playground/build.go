@@ -3,10 +3,10 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,6 +28,8 @@ damaged, locked, too large or too slow to check, 2 if the arguments are invalid,
 Options:
 `
 
+var buildCommands = []string{"check"}
+
 type buildOptions struct {
 	format, lang string
 	timeout      time.Duration
@@ -39,7 +41,7 @@ type buildOptions struct {
 func checkBuilds(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	options, err := parseBuildOptions(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	class, err := buildcheck.NewClass()
 	if err != nil {
@@ -123,28 +125,24 @@ func reportBuilds(entries []buildcheck.Entry, files []*classFile, options buildO
 
 // parseBuildOptions reports its errors itself.
 func parseBuildOptions(args []string, stderr io.Writer) (o buildOptions, err error) {
-	flags := flag.NewFlagSet("build check", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, buildUsage)
-		flags.PrintDefaults()
+	name := "build"
+	if slices.Contains(args, "check") { // options may come before it
+		name = "build check"
 	}
+	flags := newFlags(name, buildUsage, stderr)
 	flags.StringVar(&o.format, "format", "text", "`format` of the report: text or csv")
 	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of the report: en or zh")
 	flags.BoolVar(&o.byStudent, "students", false, "print the page's table, with one row for each student instead of each file")
 	flags.DurationVar(&o.timeout, "timeout", 10*time.Minute, "time limit for each file")
-	var words []string
-	for len(args) > 0 { // options may follow the files
-		if err := flags.Parse(args); err != nil {
-			return o, err
-		}
-		if args = flags.Args(); len(args) > 0 {
-			words, args = append(words, args[0]), args[1:]
-		}
+	words, err := flags.parse(args, anywhere)
+	if err != nil {
+		return o, err
 	}
 	switch {
-	case len(words) < 2 || words[0] != "check":
-		err = errors.New(`specify "check" and then files, a folder or a ZIP archive`)
+	case len(words) == 0 || words[0] != "check":
+		return o, flags.wrongCommand(words, buildCommands)
+	case len(words) == 1:
+		err = errors.New("specify files, a folder or a ZIP archive")
 	case o.format != "text" && o.format != "csv":
 		err = fmt.Errorf("-format is %q, but must be text or csv", o.format)
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
@@ -155,9 +153,7 @@ func parseBuildOptions(args []string, stderr io.Writer) (o buildOptions, err err
 		o.paths = words[1:]
 		return o, nil
 	}
-	fmt.Fprintf(stderr, "playground: build: %v\n\n", err)
-	flags.Usage()
-	return o, err
+	return o, flags.misuse("%w", err)
 }
 
 // buildVerdict returns the catalog key of a row's sentence, and its fields. An unknown stage is empty.

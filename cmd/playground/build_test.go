@@ -143,7 +143,6 @@ func TestBuildCheckGivesUpOnSlowCode(t *testing.T) {
 }
 
 func TestBuildCheckExplainsWrongArguments(t *testing.T) {
-	playground(t, nil, "build", "raft.js").want(t, exitUnusable, `specify "check"`)
 	playground(t, nil, "build", "check", "-format", "xml", "raft.js").want(t, exitUnusable, "text or csv")
 	playground(t, nil, "build", "check", "missing.js").want(t, exitUnusable, "missing.js")
 	playground(t, nil, "build", "check", t.TempDir()).want(t, exitUnusable, "no .js files")

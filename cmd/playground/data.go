@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -33,6 +32,8 @@ Replicas can keep running. If FILE is -, the archive goes to standard output, or
 Options:
 `
 
+var dataCommands = []string{"backup", "restore", "import", "export"}
+
 // dataOptions are the options of `playground data` and `playground lti`.
 type dataOptions struct {
 	dir, cluster string
@@ -44,10 +45,7 @@ type dataOptions struct {
 func copyData(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
 	direction, o, err := parseDataOptions(args, env, stderr)
 	if err != nil {
-		if !errors.Is(err, flag.ErrHelp) {
-			fmt.Fprintf(stderr, "playground: %s\nRun `playground data -h` for help.\n", hideCredentials(err.Error()))
-		}
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -159,31 +157,27 @@ func openCluster(ctx context.Context, o dataOptions, log *slog.Logger, stderr io
 	}, exitOK
 }
 
-// parseStores reads the options that name a data directory and NATS. It prints usage if the user asks for help.
-func parseStores(usage string, args []string, stderr io.Writer) (o dataOptions, err error) {
-	flags := flag.NewFlagSet("playground data", flag.ContinueOnError)
-	flags.SetOutput(io.Discard)
+// parseStores reads a subcommand, which must be one of names, and the options that name a data directory and NATS.
+func parseStores(command, usage string, names, args []string, stderr io.Writer) (subcommand string, o dataOptions, flags *flagSet, err error) {
+	where := beforeRest
+	if len(args) > 0 && slices.Contains(names, args[0]) {
+		subcommand, command, args, where = args[0], command+" "+args[0], args[1:], beforeFiles
+	}
+	flags = newFlags(command, usage, stderr)
 	flags.StringVar(&o.dir, "data", "", "the data `directory` (or PLAYGROUND_DATA)")
 	flags.StringVar(&o.cluster, "cluster", "", "`URLs` of the NATS servers, separated by commas (or PLAYGROUND_CLUSTER)")
 	flags.DurationVar(&o.wait, "wait", 30*time.Second, "how long to wait for the NATS servers at the start")
-	if err = flags.Parse(args); errors.Is(err, flag.ErrHelp) {
-		fmt.Fprint(stderr, usage)
-		flags.SetOutput(stderr)
-		flags.PrintDefaults()
+	if o.rest, err = flags.parse(args, where); err == nil && subcommand == "" {
+		err = flags.wrongCommand(o.rest, names)
 	}
-	o.rest = flags.Args()
-	return o, err
+	return subcommand, o, flags, err
 }
 
-func parseDataOptions(args []string, env environment, stderr io.Writer) (direction string, o dataOptions, err error) {
-	if len(args) > 0 && slices.Contains([]string{"backup", "restore", "import", "export"}, args[0]) {
-		direction, args = args[0], args[1:]
-	}
-	o, err = parseStores(dataUsage, args, stderr)
+func parseDataOptions(args []string, env environment, stderr io.Writer) (string, dataOptions, error) {
+	direction, o, flags, err := parseStores("data", dataUsage, dataCommands, args, stderr)
 	switch {
 	case err != nil:
-	case direction == "":
-		err = errors.New("specify a direction: `playground data backup`, `restore`, `import` (into NATS) or `export` (out of NATS)")
+		return direction, o, err
 	case direction == "import" || direction == "export":
 		err = o.chooseBoth(env)
 	case len(o.rest) != 1:
@@ -193,6 +187,9 @@ func parseDataOptions(args []string, env environment, stderr io.Writer) (directi
 	}
 	if err == nil && (direction == "import" || direction == "backup" && o.cluster == "") {
 		err = checkUsed(o.dir)
+	}
+	if err != nil {
+		err = flags.misuse("%w", err)
 	}
 	return direction, o, err
 }

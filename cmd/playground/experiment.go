@@ -49,6 +49,15 @@ type experimentOptions struct {
 	link, scenario    *int // the run to print instead of a result
 }
 
+// experimentNames returns the words that may follow `playground experiment`.
+func experimentNames() []string {
+	names := []string{"repeat"}
+	for _, e := range experiment.All() {
+		names = append(names, e.Name)
+	}
+	return names
+}
+
 // runExperiment is `playground experiment`.
 func runExperiment(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	if i := slices.Index(args, "repeat"); i >= 0 {
@@ -56,7 +65,7 @@ func runExperiment(ctx context.Context, args []string, _ environment, stdout, st
 	}
 	o, err := parseExperiment(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -84,9 +93,7 @@ func runExperiment(ctx context.Context, args []string, _ environment, stdout, st
 func parseExperiment(args []string, stderr io.Writer) (*experimentOptions, error) {
 	o, query := &experimentOptions{url: defaultURL()}, url.Values{}
 	own := o.flags(query)
-	var names []string
-	flags := flag.NewFlagSet("playground experiment", flag.ContinueOnError)
-	flags.SetOutput(stderr)
+	flags := newFlags("experiment", "", stderr)
 	own.SetOutput(stderr)
 	own.VisitAll(func(f *flag.Flag) { flags.Var(f.Value, f.Name, f.Usage) })
 	// The name may come after the options, so accept every experiment's parameters here. Parse refuses the wrong ones.
@@ -101,21 +108,17 @@ func parseExperiment(args []string, stderr io.Writer) (*experimentOptions, error
 		fmt.Fprint(stderr, experimentUsage)
 		own.PrintDefaults()
 		listed := experiment.All()
-		if i := slices.IndexFunc(listed, func(e *experiment.Experiment) bool { return slices.Contains(names, e.Name) }); i >= 0 {
+		if i := slices.IndexFunc(listed, func(e *experiment.Experiment) bool { return slices.Contains(args, e.Name) }); i >= 0 {
 			listed = listed[i : i+1]
 		}
 		fmt.Fprintln(stderr)
 		_ = report.List(stderr, i18n.For(i18n.English), listed...) // there is nowhere else to report a failure
 	}
-	for rest := args; ; rest = flags.Args()[1:] {
-		if err := flags.Parse(rest); err != nil {
-			return nil, err
-		}
-		if flags.NArg() == 0 {
-			return o, o.check(names, query, stderr)
-		}
-		names = append(names, flags.Arg(0))
+	names, err := flags.parse(args, anywhere)
+	if err != nil {
+		return nil, err
 	}
+	return o, o.check(names, query, flags)
 }
 
 // flags returns the options that all experiments have.
@@ -154,23 +157,23 @@ func setRunNumber(run **int) func(string) error {
 	}
 }
 
-func (o *experimentOptions) check(names []string, query url.Values, stderr io.Writer) (err error) {
+func (o *experimentOptions) check(names []string, query url.Values, flags *flagSet) (err error) {
 	switch {
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
-		return complain(stderr, "experiment: -lang is %q, but must be en or zh", o.lang)
+		return flags.misuse("-lang is %q, but must be en or zh", o.lang)
 	case experimentFormats[o.format] == nil:
-		return complain(stderr, "experiment: -format is %q, but must be text, csv, json or svg", o.format)
+		return flags.misuse("-format is %q, but must be text, csv, json or svg", o.format)
 	case o.list:
 		return nil
 	case len(names) == 0:
-		return complain(stderr, "experiment: specify an experiment, for example: playground experiment downtime (-list shows them all)")
+		return flags.misuse("specify an experiment, for example: playground experiment downtime (-list shows them all)")
 	case len(names) > 1:
-		return complain(stderr, "experiment: expected one experiment, but got %s", strings.Join(names, " and "))
+		return flags.misuse("expected one experiment, but got %s", strings.Join(names, " and "))
 	case o.link != nil && o.scenario != nil:
-		return complain(stderr, "experiment: use either -link or -scenario")
+		return flags.misuse("use either -link or -scenario")
 	}
 	if o.Request, err = experiment.Parse(names[0], query); err != nil {
-		return complain(stderr, "experiment: %v", err)
+		return flags.misuse("%v", err)
 	}
 	return nil
 }

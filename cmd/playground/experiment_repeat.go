@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -49,7 +48,7 @@ func listRepeat(w io.Writer, p *i18n.Printer) error {
 func runRepeat(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	o, err := parseRepeat(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -76,8 +75,7 @@ func runRepeat(ctx context.Context, args []string, stdout, stderr io.Writer) int
 
 func parseRepeat(args []string, stderr io.Writer) (*repeatOptions, error) {
 	o := &repeatOptions{url: defaultURL()}
-	flags := flag.NewFlagSet("playground experiment repeat", flag.ContinueOnError)
-	flags.SetOutput(stderr)
+	flags := newFlags("experiment repeat", repeatUsage, stderr)
 	flags.IntVar(&o.runs, "runs", repeat.DefaultRuns, "`number` of runs")
 	flags.StringVar(&o.format, "format", "text", "output `format`: text, csv (one row per run), json or svg")
 	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of labels and sentences: en or zh")
@@ -87,37 +85,28 @@ func parseRepeat(args []string, stderr io.Writer) (*repeatOptions, error) {
 		o.url, err = playgroundAt(value)
 		return err
 	})
-	flags.Usage = func() {
-		fmt.Fprint(stderr, repeatUsage)
-		flags.PrintDefaults()
+	paths, err := flags.parse(args, anywhere)
+	if err != nil {
+		return nil, err
 	}
-	var paths []string
-	for rest := args; ; rest = flags.Args()[1:] {
-		if err := flags.Parse(rest); err != nil {
-			return nil, err
-		}
-		if flags.NArg() == 0 {
-			return o, o.check(paths, stderr)
-		}
-		paths = append(paths, flags.Arg(0))
-	}
+	return o, o.check(paths, flags)
 }
 
-func (o *repeatOptions) check(paths []string, stderr io.Writer) error {
+func (o *repeatOptions) check(paths []string, flags *flagSet) error {
 	_, isFormat := repeatFormats[o.format]
 	switch {
 	case len(paths) != 1:
-		return complain(stderr, "experiment: repeat needs one scenario file, for example: playground experiment repeat scenario.json")
+		return flags.misuse("repeat needs one scenario file, for example: playground experiment repeat scenario.json")
 	case o.runs < 1 || o.runs > experiment.MaxRuns:
-		return complain(stderr, "experiment: -runs is %d, but must be between 1 and %d", o.runs, experiment.MaxRuns)
+		return flags.misuse("-runs is %d, but must be between 1 and %d", o.runs, experiment.MaxRuns)
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
-		return complain(stderr, "experiment: -lang is %q, but must be en or zh", o.lang)
+		return flags.misuse("-lang is %q, but must be en or zh", o.lang)
 	case !isFormat:
-		return complain(stderr, "experiment: -format is %q, but must be text, csv, json or svg", o.format)
+		return flags.misuse("-format is %q, but must be text, csv, json or svg", o.format)
 	case o.link != nil && o.scenario != nil:
-		return complain(stderr, "experiment: use either -link or -scenario")
+		return flags.misuse("use either -link or -scenario")
 	case o.link != nil && *o.link < 0, o.scenario != nil && *o.scenario < 0:
-		return complain(stderr, "experiment: runs are numbered from 1, and 0 is the original run")
+		return flags.misuse("runs are numbered from 1, and 0 is the original run")
 	}
 	o.path = paths[0]
 	return nil

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -36,7 +35,7 @@ type figureOptions struct {
 func exportFigure(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	o, err := parseFigure(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	s, err := readStory(o.scenario)
 	if err != nil {
@@ -73,39 +72,28 @@ func exportFigure(ctx context.Context, args []string, _ environment, stdout, std
 }
 
 func parseFigure(args []string, stderr io.Writer) (o figureOptions, err error) {
-	flags := flag.NewFlagSet("playground export figure", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, figureUsage)
-		flags.PrintDefaults()
-	}
+	flags := newFlags("export figure", figureUsage, stderr)
 	flags.StringVar(&o.out, "o", "", "`file` to write, or - for standard output")
 	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of the captions: en or zh")
 	flags.StringVar(&o.theme, "theme", "auto", "color `scheme`: auto (the reader's setting), light or dark")
 	flags.StringVar(&o.title, "title", "", "`text` to show above the cluster")
 	flags.DurationVar(&o.from, "from", 0, "simulated `time` at which the figure starts, such as 1.5s")
 	flags.DurationVar(&o.until, "until", 0, "simulated `time` at which the figure ends (default: the end of the scenario)")
-	var files []string
-	for rest := args; ; rest = flags.Args()[1:] { // options may follow the file
-		if err := flags.Parse(rest); err != nil {
-			return o, err
-		}
-		if flags.NArg() == 0 {
-			break
-		}
-		files = append(files, flags.Arg(0))
+	files, err := flags.parse(args, anywhere)
+	if err != nil {
+		return o, err
 	}
 	switch {
 	case len(files) != 1 || files[0] == "":
-		return o, complain(stderr, "export figure: specify one scenario file or story file, as in: playground export figure story.json -o figure.html")
+		return o, flags.misuse("specify one scenario file or story file, as in: playground export figure story.json -o figure.html")
 	case o.out == "":
-		return o, complain(stderr, "export figure: specify the file to write, as in: -o figure.html")
+		return o, flags.misuse("specify the file to write, as in: -o figure.html")
 	case sameFile(files[0], o.out):
-		return o, complain(stderr, "export figure: -o would overwrite the scenario; choose another name, such as figure.html")
+		return o, flags.misuse("-o would overwrite the scenario; choose another name, such as figure.html")
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
-		return o, complain(stderr, "-lang is %q, but must be en or zh", o.lang)
+		return o, flags.misuse("-lang is %q, but must be en or zh", o.lang)
 	case !slices.Contains([]string{"auto", "light", "dark"}, o.theme):
-		return o, complain(stderr, "-theme is %q, but must be auto, light or dark", o.theme)
+		return o, flags.misuse("-theme is %q, but must be auto, light or dark", o.theme)
 	}
 	o.scenario = files[0]
 	return o, nil

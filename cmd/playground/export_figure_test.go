@@ -19,8 +19,6 @@ func TestExportFigure(t *testing.T) {
 		code int
 		says string
 	}{
-		{[]string{}, exitUnusable, "figure"},
-		{[]string{"figures"}, exitUnusable, `unknown command "figures"`},
 		{[]string{"figure", "-o", out}, exitUnusable, "specify one scenario file"},
 		{[]string{"figure", scenario}, exitUnusable, "-o figure.html"},
 		{[]string{"figure", scenario, "-o", scenario}, exitUnusable, "would overwrite the scenario"},

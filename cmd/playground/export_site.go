@@ -2,8 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -20,13 +18,8 @@ import (
 // siteOptions are the flags that `export site` and `export scorm` share.
 type siteOptions struct{ output, lessons, engine string }
 
-func (o *siteOptions) flags(name, usage, output string, stderr io.Writer) *flag.FlagSet {
-	flags := flag.NewFlagSet("export "+name, flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprintf(stderr, "Usage: playground export %s %s\n\nOptions:\n", name, usage)
-		flags.PrintDefaults()
-	}
+func (o *siteOptions) flags(name, usage, output string, stderr io.Writer) *flagSet {
+	flags := newFlags("export "+name, fmt.Sprintf("Usage: playground export %s %s\n\nOptions:\n", name, usage), stderr)
 	flags.StringVar(&o.output, "o", "", output)
 	flags.StringVar(&o.lessons, "lessons", "", "`directory` with your own lessons")
 	flags.StringVar(&o.engine, "engine", "", "`file` with the WebAssembly engine (default: "+bundle.FileName+" next to this program, or built from source)")
@@ -72,11 +65,12 @@ func exportSite(ctx context.Context, args []string, _ environment, stdout, stder
 	var o siteOptions
 	flags := o.flags("site", "-o DIR [options]\n\nWrites the playground and the course as files for any static host.", "`directory` to write to", stderr)
 	stories := flags.String("stories", "", "`directory` with your story files; NAME.json becomes the page embed/story/NAME/")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	words, err := flags.parse(args, anywhere)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	if o.output == "" || flags.NArg() > 0 {
-		return exportFailed(stderr, exitUnusable, errors.New("name the output directory with -o, for example: playground export site -o public"))
+	if o.output == "" || len(words) > 0 {
+		return flags.refuse("name the output directory with -o, for example: playground export site -o public")
 	}
 	content, err := o.load()
 	if err == nil && *stories != "" {
@@ -110,27 +104,17 @@ func exportScorm(ctx context.Context, args []string, _ environment, stdout, stde
 		"ZIP `file` to write", stderr)
 	flags.StringVar(&course.Title, "title", "", "the course's `title` in the platform")
 	flags.StringVar(&course.Lang, "lang", "", "`language` of the lessons, en or zh (default: that of each student's browser)")
-	var names []string
-	for rest := args; ; rest = flags.Args()[1:] { // options may follow the lessons
-		if err := flags.Parse(rest); err != nil {
-			return parseFailed(err)
-		}
-		if flags.NArg() == 0 {
-			break
-		}
-		names = append(names, flags.Arg(0))
+	names, err := flags.parse(args, anywhere)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	var err error
 	switch {
 	case o.output == "" || len(names) == 0:
-		err = errors.New("name at least one lesson and the output file, for example: playground export scorm one-leader -o course.zip")
+		return flags.refuse("name at least one lesson and the output file, for example: playground export scorm one-leader -o course.zip")
 	case !slices.Contains([]string{"", i18n.English, i18n.Chinese}, course.Lang):
-		err = fmt.Errorf("-lang is %q, but must be en or zh", course.Lang)
+		return flags.refuse("-lang is %q, but must be en or zh", course.Lang)
 	}
-	var content *site.Site
-	if err == nil {
-		content, err = o.load()
-	}
+	content, err := o.load()
 	if err == nil {
 		course.Lessons, err = content.Choose(names)
 	}

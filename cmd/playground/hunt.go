@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"net"
@@ -54,7 +53,7 @@ type huntOptions struct {
 func huntHarm(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	o, err := parseHunt(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -83,14 +82,10 @@ func huntHarm(ctx context.Context, args []string, _ environment, stdout, stderr 
 
 func parseHunt(args []string, stderr io.Writer) (*huntOptions, error) {
 	o := &huntOptions{Hunt: hunt.Hunt{Seed: 1, Runs: hunt.DefaultRuns}, url: defaultURL()}
-	flags := flag.NewFlagSet("playground hunt", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, huntUsage)
-		flags.PrintDefaults()
-		fmt.Fprint(stderr, huntCodes)
-		listRules(stderr)
-	}
+	flags := newFlags("hunt", huntUsage, stderr)
+	var rules strings.Builder
+	listRules(&rules)
+	flags.notes = huntCodes + rules.String()
 	name := flags.String("rule", "", "the `rule` to turn off")
 	flags.Uint64Var(&o.Seed, "seed", o.Seed, "random `seed`, from 1 to 4294967295")
 	flags.Func("for", fmt.Sprintf("search `limit`: a duration such as 30s, or a number of runs such as 50000 (default %d runs)", hunt.DefaultRuns), o.setLimit)
@@ -100,37 +95,36 @@ func parseHunt(args []string, stderr io.Writer) (*huntOptions, error) {
 		o.url, err = playgroundAt(value)
 		return err
 	})
-	if err := flags.Parse(args); err != nil {
+	words, err := flags.parse(args, anywhere)
+	if err != nil {
 		return nil, err
 	}
-	return o, o.check(*name, flags, stderr)
+	return o, o.check(*name, words, flags)
 }
 
 // check looks at what the options say together, before a search that may take long.
-func (o *huntOptions) check(name string, flags *flag.FlagSet, stderr io.Writer) error {
+func (o *huntOptions) check(name string, words []string, flags *flagSet) error {
 	rule, known := hunt.RuleNamed(name)
 	o.Rule = rule
 	switch {
-	case flags.NArg() > 0:
-		return complain(stderr, "hunt: unexpected argument %q; specify the rule with -rule, for example -rule commitOwnTerm", flags.Arg(0))
+	case len(words) > 0:
+		return flags.misuse("unexpected argument %q; specify the rule with -rule, for example -rule commitOwnTerm", words[0])
 	case name == "":
-		err := complain(stderr, "hunt: specify the rule to turn off, for example -rule commitOwnTerm\n")
-		flags.Usage()
-		return err
+		return flags.misuse("specify the rule to turn off, for example -rule commitOwnTerm (run playground hunt -h to list the rules)")
 	case !known:
-		return complain(stderr, "hunt: unknown rule %q%s (run playground hunt -h to list the rules)", name, didYouMean(name))
+		return flags.misuse("unknown rule %q%s (run playground hunt -h to list the rules)", name, didYouMean(name))
 	case !hunt.CanHarm(rule):
-		return complain(stderr, "hunt: turning off %s is not known to violate any safety property, so there is nothing to search for. %s", rule, rule.Without())
+		return flags.misuse("turning off %s is not known to violate any safety property, so there is nothing to search for. %s", rule, rule.Without())
 	case o.Seed < 1 || o.Seed > hunt.MaxSeed:
-		return complain(stderr, "hunt: -seed is %d, but must be between 1 and %d", o.Seed, uint64(hunt.MaxSeed))
+		return flags.misuse("-seed is %d, but must be between 1 and %d", o.Seed, uint64(hunt.MaxSeed))
 	case o.out == "":
 		return nil
 	}
 	if _, err := os.Stat(o.out); err == nil {
-		return complain(stderr, "hunt: %s already exists; remove it or choose another name with -out", o.out)
+		return flags.misuse("%s already exists; remove it or choose another name with -out", o.out)
 	}
 	if info, err := os.Stat(filepath.Dir(o.out)); err != nil || !info.IsDir() {
-		return complain(stderr, "hunt: directory %s does not exist, so %s can't be written", filepath.Dir(o.out), filepath.Base(o.out))
+		return flags.misuse("directory %s does not exist, so %s can't be written", filepath.Dir(o.out), filepath.Base(o.out))
 	}
 	return nil
 }

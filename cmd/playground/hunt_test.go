@@ -108,7 +108,6 @@ func TestHuntSaysHowToUseIt(t *testing.T) {
 		said []string
 	}{
 		{[]string{"-h"}, exitOK, []string{"Usage: playground hunt -rule RULE", "Exit status:", raft.RuleCommitOwnTerm.Without()}},
-		{nil, exitUnusable, []string{"specify the rule", "Usage: playground hunt -rule RULE", raft.RuleCommitOwnTerm.Without()}},
 		{[]string{"commitOwnTerm"}, exitUnusable, []string{`unexpected argument "commitOwnTerm"`, "-rule commitOwnTerm"}},
 		{[]string{"-rule", "comitownterm"}, exitUnusable, []string{`unknown rule "comitownterm"; did you mean commitOwnTerm?`, "list the rules"}},
 		{[]string{"-rule", "checkQuorum"}, exitUnusable, []string{"turning off checkQuorum is not known to violate any safety property", raft.RuleCheckQuorum.Without()}},

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -28,36 +27,51 @@ remove restores every line that install touched, and keeps your own edits.
 To run a test without the trace, set RAFT_TRACE=off.
 `
 
+func labCommands() []command {
+	return []command{
+		{name: "check", run: checkLab},
+		{name: "install", run: func(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+			return changeLab("install", args, stdout, stderr)
+		}},
+		{name: "remove", run: func(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+			return changeLab("remove", args, stdout, stderr)
+		}},
+	}
+}
+
 // instrumentLab is `playground lab`.
 func instrumentLab(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
-	if len(args) > 0 && (isHelp(args[0]) || args[0] == "help") {
-		fmt.Fprint(stdout, labUsage)
-		return exitOK
+	if len(args) > 0 && isHelp(args[0]) {
+		stderr = stdout
 	}
-	if len(args) > 0 && args[0] == "check" {
-		return checkLab(ctx, args[1:], env, stdout, stderr)
+	return runSubcommand(ctx, newFlags("lab", labUsage, stderr), labCommands(), args, env, stdout, stderr)
+}
+
+// labDir parses a command line that may name the lab's directory.
+func labDir(flags *flagSet, args []string) (string, error) {
+	dirs, err := flags.parse(args, anywhere)
+	switch {
+	case len(dirs) == 0:
+		return ".", err
+	case len(dirs) > 1:
+		return "", flags.misuse("expected one directory, but got %s and %s", dirs[0], dirs[1])
 	}
-	if len(args) == 0 || args[0] != "install" && args[0] != "remove" {
-		fmt.Fprint(stderr, "playground: lab: specify check, install or remove\n\n", labUsage)
-		return exitUnusable
+	return cmp.Or(dirs[0], "."), nil
+}
+
+// changeLab is `playground lab install` and `playground lab remove`.
+func changeLab(name string, args []string, stdout, stderr io.Writer) int {
+	dir, err := labDir(newFlags("lab "+name, labUsage, stderr), args)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	flags := flag.NewFlagSet("lab", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, labUsage) }
-	if err := flags.Parse(args[1:]); err != nil {
-		return parseFailed(err)
-	}
-	if flags.NArg() > 1 {
-		flags.Usage()
-		return exitUnusable
-	}
-	found, err := lab.Find(cmp.Or(flags.Arg(0), "."))
+	found, err := lab.Find(dir)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground: lab:", err)
 		return exitUnusable
 	}
 	action, report := found.Install, reportInstalled
-	if args[0] == "remove" {
+	if name == "remove" {
 		action, report = found.Remove, reportRemoved
 	}
 	result, err := action()

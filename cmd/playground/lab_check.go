@@ -2,11 +2,9 @@ package main
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -41,13 +39,8 @@ Exit status:
 
 // checkLab is `playground lab check`.
 func checkLab(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
-	flags := flag.NewFlagSet("lab check", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, labCheckUsage)
-		flags.PrintDefaults()
-		fmt.Fprint(stderr, labCheckCodes)
-	}
+	flags := newFlags("lab check", labCheckUsage, stderr)
+	flags.notes = labCheckCodes
 	options := lab.Options{Count: -1}
 	flags.Func("run", "run only the tests that match this `regexp` (default: the tests of the parts that you have written)", func(text string) (err error) {
 		options.Run, err = regexp.Compile(text)
@@ -57,35 +50,23 @@ func checkLab(ctx context.Context, args []string, env environment, stdout, stder
 	flags.BoolVar(&options.IsStrict, "strict", false, "treat warnings as failures, except for advice")
 	format := flags.String("format", "text", "`format` of the report: text or json")
 	flags.StringVar(&options.Lang, "lang", i18n.English, "`language` of the report: en or zh")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	dir, err := labDir(flags, args)
+	switch {
+	case err != nil:
+		return parseFailed(err, stdout)
+	case *format != "text" && *format != "json":
+		return flags.refuse("-format is %q, but must be text or json", *format)
+	case options.Lang != i18n.English && options.Lang != i18n.Chinese:
+		return flags.refuse("-lang is %q, but must be en or zh", options.Lang)
 	}
-	dir := flags.Arg(0)
-	if err := flags.Parse(flags.Args()[min(1, flags.NArg()):]); err != nil { // as in go test, options may follow
-		return parseFailed(err)
-	}
-	flags.Visit(func(f *flag.Flag) {
-		if f.Name == "count" {
-			options.Count = int(min(*count, 1<<30))
-		}
-	})
-	if flags.NArg() > 0 {
-		flags.Usage()
-		return exitUnusable
-	}
-	if *format != "text" && *format != "json" {
-		fmt.Fprintf(stderr, "playground: lab: -format is %q, but must be text or json\n", *format)
-		return exitUnusable
-	}
-	if options.Lang != i18n.English && options.Lang != i18n.Chinese {
-		fmt.Fprintf(stderr, "playground: lab: -lang is %q, but must be en or zh\n", options.Lang)
-		return exitUnusable
+	if flags.isSet("count") {
+		options.Count = int(min(*count, 1<<30))
 	}
 	text := stdout
 	if *format == "json" {
 		text = io.Discard
 	}
-	report, err := runLabCheck(ctx, cmp.Or(dir, "."), options, text, stderr)
+	report, err := runLabCheck(ctx, dir, options, text, stderr)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground: lab:", err)
 		return exitUnusable

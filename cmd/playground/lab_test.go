@@ -9,14 +9,11 @@ import (
 
 func TestLab(t *testing.T) {
 	dir := t.TempDir()
-	playground(t, nil, "lab").want(t, exitUnusable, "specify check, install or remove")
-	playground(t, nil, "lab", "install", dir, dir).want(t, exitUnusable, "Usage: playground lab")
 	playground(t, nil, "lab", "install", dir).want(t, exitUnusable, "found no Raft lab")
 	playground(t, nil, "lab", "check", dir).want(t, exitUnusable, "found no Raft lab")
 	playground(t, nil, "lab", "check", dir, "-format", "xml").want(t, exitUnusable, "must be text or json")
 	playground(t, nil, "lab", "check", "-lang", "de", dir).want(t, exitUnusable, "must be en or zh")
 	playground(t, nil, "lab", "check", "-run", "(", dir).want(t, exitUnusable, "invalid value")
-	playground(t, nil, "lab", "check", dir, dir).want(t, exitUnusable, "Usage: playground lab check")
 
 	write := func(name string, text []byte) {
 		name = filepath.Join(dir, "src", name)

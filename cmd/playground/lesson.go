@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -45,37 +44,30 @@ its fields and for what a certificate proves.
 To serve your lessons, run "playground serve -lessons DIR".
 `
 
-// lessons is `playground lesson`, which knows two things to do.
-func lessons(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
-	rest, err := lessonFlags("lesson", args, stderr)
-	switch {
-	case err != nil:
-		return parseFailed(err)
-	case len(rest) == 0:
-		return misused(stderr, "lesson: specify a command: new, check, cards or verify")
-	case rest[0] == "new":
-		return newLesson(rest[1:], stdout, stderr)
-	case rest[0] == "cards":
-		return printCards(rest[1:], stdout, stderr)
-	case rest[0] == "verify":
-		return verifyCertificates(rest[1:], stdout, stderr)
-	case rest[0] != "check":
-		return misused(stderr, "lesson: unknown command %q; use new, check, cards or verify", rest[0])
-	}
-	flags := flag.NewFlagSet("playground lesson check", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
+func lessonCommands() []command {
+	return []command{{name: "new", run: newLesson}, {name: "check", run: checkLessonDirs}, {name: "cards", run: printCards}, {name: "verify", run: verifyCertificates}}
+}
+
+// lessons is `playground lesson`.
+func lessons(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
+	return runSubcommand(ctx, lessonFlags("lesson", stderr), lessonCommands(), args, env, stdout, stderr)
+}
+
+// checkLessonDirs is `playground lesson check`.
+func checkLessonDirs(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	flags := lessonFlags("lesson check", stderr)
 	var o routeOptions
 	flags.BoolVar(&o.print, "routes", false, "print each card of a task with the routes that lead to it")
 	flags.IntVar(&o.moves, "moves", 2, "length of the routes that are all played")
 	flags.StringVar(&o.lang, "lang", "en", "language of the cards")
-	if err := flags.Parse(rest[1:]); err != nil {
-		return parseFailed(err)
+	dirs, err := flags.parse(args, beforeFiles)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
 	if o.moves < 0 || o.moves > maxRouteMoves {
-		return misused(stderr, "lesson check: -moves must be from 0 to %d", maxRouteMoves)
+		return flags.refuse("-moves must be from 0 to %d", maxRouteMoves)
 	}
-	return checkDirs(flags.Args(), o, stdout, stderr)
+	return checkDirs(dirs, o, stdout, stderr)
 }
 
 const maxRouteMoves = 5
@@ -87,41 +79,25 @@ type routeOptions struct {
 	lang  string
 }
 
-// lessonFlags takes -h, and no other option: it gives the arguments.
-func lessonFlags(command string, args []string, stderr io.Writer) ([]string, error) {
-	flags := flag.NewFlagSet("playground "+command, flag.ContinueOnError)
-	flags.SetOutput(stderr)
+// lessonFlags returns a parser whose help is lessonUsage, which describes the options itself.
+func lessonFlags(command string, stderr io.Writer) *flagSet {
+	flags := newFlags(command, "", stderr)
 	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
-	err := flags.Parse(args)
-	return flags.Args(), err
-}
-
-func misused(stderr io.Writer, what string, holes ...any) int {
-	fmt.Fprintf(stderr, "playground: "+what+"\n\n", holes...)
-	fmt.Fprint(stderr, lessonUsage)
-	return exitUnusable
+	return flags
 }
 
 // newLesson writes a lesson to begin with. It changes nothing that is there.
-func newLesson(args []string, stdout, stderr io.Writer) int {
-	flags := flag.NewFlagSet("playground lesson new", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
+func newLesson(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	flags := lessonFlags("lesson new", stderr)
 	from := flags.String("from", "", "built-in lesson to copy")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	dirs, err := flags.parse(args, anywhere)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	dir := flags.Arg(0)
-	if flags.NArg() > 1 { // options are taken behind the name, too
-		if err := flags.Parse(flags.Args()[1:]); err != nil {
-			return parseFailed(err)
-		}
-	} else if err := flags.Parse(nil); err != nil {
-		return parseFailed(err)
+	if len(dirs) != 1 || dirs[0] == "" {
+		return flags.refuse("specify the directory to create, for example: playground lesson new my-lesson")
 	}
-	if dir == "" || flags.NArg() > 0 {
-		return misused(stderr, "lesson new: specify the directory to create, for example: playground lesson new my-lesson")
-	}
+	dir := dirs[0]
 	files, err := lesson.New(*from)
 	if err == nil {
 		err = lesson.CheckName(filepath.ToSlash(dir))

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"flag"
+	"context"
 	"fmt"
 	"io"
 
@@ -10,18 +10,17 @@ import (
 )
 
 // printCards is `playground lesson cards`.
-func printCards(args []string, stdout, stderr io.Writer) int {
-	flags := flag.NewFlagSet("playground lesson cards", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
+func printCards(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	flags := lessonFlags("lesson cards", stderr)
 	lang := flags.String("lang", "en", "language of the cards")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	dirs, err := flags.parse(args, beforeFiles)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	if flags.NArg() != 1 {
-		return misused(stderr, "lesson cards: specify one directory, for example: playground lesson cards my-lesson")
+	if len(dirs) != 1 {
+		return flags.refuse("specify one directory, for example: playground lesson cards my-lesson")
 	}
-	files, shown, err := lessonFiles(flags.Arg(0))
+	files, shown, err := lessonFiles(dirs[0])
 	if err != nil {
 		fmt.Fprintln(stderr, "playground: lesson cards:", err)
 		return exitUnusable

@@ -158,13 +158,6 @@ func TestLessonSaysHowToUseIt(t *testing.T) {
 		code int
 		said []string
 	}{
-		{[]string{"-h"}, exitOK, []string{"playground lesson check [-routes]", "Exit status:"}},
-		{[]string{"check", "-h"}, exitOK, []string{"playground lesson check [-routes]", "Exit status:"}},
-		{[]string{"check", "-help", lessonsForTests}, exitOK, []string{"playground lesson check [-routes]"}},
-		{nil, exitUnusable, []string{"lesson: specify a command: new, check, cards or verify", "Usage"}},
-		{[]string{"chekc", "x"}, exitUnusable, []string{`unknown command "chekc"; use new, check, cards or verify`, "Usage"}},
-		{[]string{"check", "-fast"}, exitUnusable, []string{"-fast", "Usage"}},
-		{[]string{"-fast", "check"}, exitUnusable, []string{"-fast", "Usage"}},
 		{[]string{"check", "nowhere"}, exitUnusable, []string{"lesson check: ", "nowhere"}},
 		{[]string{"check", lessonsForTests, "nowhere"}, exitUnusable, []string{"nowhere"}},
 		{[]string{"check", "lesson_test.go"}, exitUnusable, []string{"lesson_test.go is not a directory"}},

@@ -10,9 +10,9 @@ import (
 
 // printLicences gives the licences of what others have written and this program contains.
 func printLicences(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
-	if len(args) > 0 {
-		fmt.Fprintf(stderr, "playground: licenses: unexpected argument %q\n", args[0])
-		return exitUnusable
+	flags := newFlags("licenses", "Usage: playground licenses\n\nPrints the licenses of the third-party code in this program and its web pages.\n", stderr)
+	if err := flags.parseOnlyOptions(args); err != nil {
+		return parseFailed(err, stdout)
 	}
 	fmt.Fprintln(stdout, "This program and its web pages include third-party code under the following licenses.")
 	if err := notices.Print(stdout); err != nil {

@@ -37,7 +37,7 @@ func limitOptions() []option {
 func setIdleExpiry(c *config, value string) error {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < time.Second {
-		return fmt.Errorf("%q must be a duration of at least 1s, such as 30m", value)
+		return badDuration(value, "of at least 1s, such as 30m")
 	}
 	c.limits.IdleExpiry = d
 	return nil
@@ -46,7 +46,7 @@ func setIdleExpiry(c *config, value string) error {
 func setKeep(c *config, value string) error {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < time.Hour {
-		return fmt.Errorf("%q must be a duration of at least 1h, such as 720h", value)
+		return badDuration(value, "of at least 1h, such as 720h")
 	}
 	c.limits.KeepJournals = d
 	return nil

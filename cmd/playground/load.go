@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -15,18 +14,20 @@ import (
 	"raftplayground/load"
 )
 
+const loadUsage = `Usage: playground load [options] [-- SERVER OPTIONS]
+
+Load-tests a playground server on this machine. Opens running clusters, connects viewers, and reports
+event latency and the CPU time and memory used per cluster.
+
+Options:
+`
+
 // measureLoad opens many playing clusters on a server of this machine, and prints what they cost.
 func measureLoad(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	o := load.Options{Play: load.Pace, Log: func(text string) { fmt.Fprintln(stderr, text) }}
-	flags := flag.NewFlagSet("playground load", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, "Usage: playground load [options] [-- SERVER OPTIONS]\n\n"+
-			"Load-tests a playground server on this machine. Opens running clusters, connects viewers, and reports\nevent latency and the CPU time and memory used per cluster.\n\nOptions:\n")
-		flags.PrintDefaults()
-	}
+	flags := newFlags("load", loadUsage, stderr)
 	server := flags.String("server", "", "URL of a running server on this machine, such as http://127.0.0.1:8080; if unset, a temporary server is started")
 	pid := flags.Int("pid", 0, "process ID of the server given by -server, for measuring its CPU time and memory")
 	plot := flags.String("plot", "", "measure how CPU use scales with clusters, servers and viewers, and save an SVG chart to this file")
@@ -39,20 +40,19 @@ func measureLoad(ctx context.Context, args []string, _ environment, stdout, stde
 	})
 	flags.BoolVar(&o.Ordinary, "ordinary", false, "receive events as they happen, like an API client, instead of ahead of time, like the web page")
 	flags.DurationVar(&o.For, "for", 30*time.Second, "how long to measure")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	serverArgs, err := flags.parse(args, beforeRest)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
-	start := func(o load.Options) (*load.Server, error) { return startForLoad(ctx, o, flags.Args(), stderr) }
+	start := func(o load.Options) (*load.Server, error) { return startForLoad(ctx, o, serverArgs, stderr) }
 	var reports []load.Report
-	var err error
 	switch {
 	case *plot != "":
 		reports, err = grow(ctx, o, *plot, start)
 	case *server != "":
 		o.Server = &load.Server{PID: *pid}
 		if o.Server.Address, err = load.Local(*server); err != nil {
-			fmt.Fprintln(stderr, "playground:", err)
-			return exitUnusable
+			return flags.refuse("%w", err)
 		}
 		reports, err = measure(ctx, o)
 	default:

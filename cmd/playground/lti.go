@@ -3,10 +3,11 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
+	"slices"
 	"time"
 
 	"raftplayground/internal/homework/lti"
@@ -43,14 +44,13 @@ var ltiActions = map[string]ltiAction{
 	},
 }
 
+func ltiCommands() []string { return slices.Sorted(maps.Keys(ltiActions)) }
+
 // maintainLTI changes the LTI records in a data directory or in NATS.
 func maintainLTI(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) (exit int) {
 	action, o, err := parseLTIOptions(args, env, stderr)
 	if err != nil {
-		if !errors.Is(err, flag.ErrHelp) {
-			fmt.Fprintf(stderr, "playground: %s\nRun `playground lti -h` for help.\n", hideCredentials(err.Error()))
-		}
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	log := slog.New(slog.NewTextHandler(stderr, nil))
 	store, closeStore, code := openStore(ctx, o, &exit, log, stderr)
@@ -67,15 +67,11 @@ func maintainLTI(ctx context.Context, args []string, env environment, stdout, st
 	return exitOK
 }
 
-func parseLTIOptions(args []string, env environment, stderr io.Writer) (action ltiAction, o dataOptions, err error) {
-	if len(args) > 0 && ltiActions[args[0]] != nil {
-		action, args = ltiActions[args[0]], args[1:]
-	}
-	o, err = parseStores(ltiUsage, args, stderr)
+func parseLTIOptions(args []string, env environment, stderr io.Writer) (ltiAction, dataOptions, error) {
+	name, o, flags, err := parseStores("lti", ltiUsage, ltiCommands(), args, stderr)
 	switch {
 	case err != nil:
-	case action == nil:
-		err = errors.New("specify what to do: `playground lti rotate-key` or `playground lti restored`")
+		return nil, o, err
 	case len(o.rest) > 0:
 		err = fmt.Errorf("unexpected argument %q", o.rest[0])
 	default:
@@ -83,5 +79,8 @@ func parseLTIOptions(args []string, env environment, stderr io.Writer) (action l
 			err = checkUsed(o.dir)
 		}
 	}
-	return action, o, err
+	if err != nil {
+		err = flags.misuse("%w", err)
+	}
+	return ltiActions[name], o, err
 }

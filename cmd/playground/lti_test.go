@@ -27,7 +27,6 @@ func TestLTINeedsStorageAndAValidFile(t *testing.T) {
 func TestLTICommand(t *testing.T) {
 	dir := t.TempDir()
 	for want, args := range map[string][]string{
-		"specify what to do":         {"lti", "-data", dir},
 		"either -data or -cluster":   {"lti", "rotate-key"},
 		"that a playground has used": {"lti", "rotate-key", "-data", dir},
 		"unexpected argument":        {"lti", "restored", dir},

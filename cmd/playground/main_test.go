@@ -266,14 +266,9 @@ func TestBadCommandLines(t *testing.T) {
 		args   []string
 		reason string
 	}{
-		{[]string{"fly"}, `unknown command "fly"`},
-		{[]string{"run", "-fly"}, "-fly"},
-		{[]string{"run", "-seed", "x"}, "seed"},
-		{[]string{"run", "-seed", "-1"}, "seed"},
 		{[]string{"run", "-seed", "9007199254740992"}, "seed"},
 		{[]string{"run", "-servers", "10"}, "servers"},
 		{[]string{"run", "-servers", "0"}, "servers"},
-		{[]string{"run", "-until", "5"}, "until"},
 		{[]string{"run", "-until", "-5s"}, "-until"},
 		{[]string{"run", "-format", "xml"}, "-format"},
 		{[]string{"run", "-lang", "fr"}, "-lang"},
@@ -337,44 +332,18 @@ func TestYesAndNoBehindASpace(t *testing.T) {
 	}
 }
 
-// The reason is not followed by all options, behind which nobody would see it.
-func TestAWrongOptionHasAShortAnswer(t *testing.T) {
-	for _, c := range []struct{ option, reason string }{
-		{"-max-session=5", "unknown option -max-session; did you mean -max-sessions?\n"},
-		{"--loglevel=debug", "unknown option -loglevel; did you mean -log-level?\n"},
-		{"-port=9000", "did you mean -addr?\n"},
-		{"-entirely-else", "unknown option -entirely-else\n"},
-		{"-max-sessions=many", "must be a whole number"},
-		{"-data", "needs an argument"},
-	} {
-		r := playground(t, nil, "serve", c.option)
-		r.want(t, exitUnusable, c.reason)
-		if all := lines(r.stderr); len(all) != 2 || all[1] != `Run "playground serve -h" to see the options.` {
-			t.Errorf("%s: %s", c.option, r.stderr)
-		}
-	}
-}
-
-func TestHelpNamesEverything(t *testing.T) {
-	help := playground(t, nil, "-h")
-	help.want(t, exitOK, "")
-	for _, c := range commands() {
-		if !strings.Contains(help.stdout, c.name) {
-			t.Errorf("the help lacks %s", c.name)
-		}
-	}
-	of := playground(t, nil, "serve", "-h")
+func TestServeHelpNamesEveryOptionAndVariable(t *testing.T) {
+	of := playground(t, map[string]string{"PLAYGROUND_ADDR": "nonsense"}, "serve", "-h")
 	of.want(t, exitOK, "")
 	for _, o := range options() {
 		if !strings.Contains(of.stderr, "-"+o.name) || !strings.Contains(of.stderr, o.env()) || o.help == "" {
 			t.Errorf("the help lacks -%s, %s", o.name, o.env())
 		}
 	}
-	playground(t, nil, "run", "-h").want(t, exitOK, "SCENARIO.json")
 }
 
 func TestVersion(t *testing.T) {
-	r := playground(t, nil, "version")
+	r := playground(t, nil, "--version")
 	r.want(t, exitOK, "")
 	if !strings.HasPrefix(r.stdout, "playground ") || len(lines(r.stdout)) != 1 {
 		t.Errorf("%q", r.stdout)

@@ -1,8 +1,8 @@
 package main
 
 import (
+	"cmp"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -92,10 +92,14 @@ func serverOptions() []option {
 // stderr, with the name under which it was given.
 func parseOptions(command string, args []string, env environment, stderr io.Writer) (config, error) {
 	var c config
-	flags := flag.NewFlagSet("playground "+command, flag.ContinueOnError)
-	flags.SetOutput(io.Discard) // it would print all options behind the reason
 	all := options()
-	var alone string // the last flag, if it may stand without a value
+	flags := newFlags(command, "", stderr)
+	flags.Usage = func() { printOptions(stderr, all) }
+	if command == "healthcheck" {
+		flags.Usage = func() { fmt.Fprint(stderr, healthcheckUsage) }
+	}
+	flags.optionalValue = []string{"open", "log-clients"} // alone, they mean yes
+	var badVariable error                                 // reported after parsing, so that -h still works
 	for _, o := range all {
 		if err := o.set(&c, o.value); err != nil {
 			return c, fmt.Errorf("invalid default for -%s: %w", o.name, err)
@@ -104,19 +108,12 @@ func parseOptions(command string, args []string, env environment, stderr io.Writ
 	for _, o := range all {
 		if value := env(o.env()); value != "" {
 			if err := o.set(&c, value); err != nil {
-				err = fmt.Errorf("%s: %w", o.env(), err)
-				fmt.Fprintln(stderr, "playground:", err)
-				return c, err
+				badVariable = cmp.Or(badVariable, fmt.Errorf("%s: %w", o.env(), err))
 			}
 			c.give(o.attribute(value))
 		}
 		first, inForce := true, ""
-		mayStandAlone := o.name == "open" || o.name == "log-clients" // which is yes
 		set := func(value string) error {
-			alone = ""
-			if mayStandAlone {
-				alone = o.name
-			}
 			if o.name == "link" && !first && inForce != "" && value != "" { // which are collected
 				inForce += "\n" + value
 			} else {
@@ -131,61 +128,30 @@ func parseOptions(command string, args []string, env environment, stderr io.Writ
 			c.give(o.attribute(inForce))
 			return o.set(&c, value)
 		}
-		if mayStandAlone {
+		if slices.Contains(flags.optionalValue, o.name) {
 			flags.BoolFunc(o.name, o.help, set)
 			continue
 		}
 		flags.Func(o.name, o.help, set)
 	}
-	err := flags.Parse(args)
-	for err == nil && flags.NArg() > 0 && alone != "" && isFlag(args[len(args)-flags.NArg()-1], alone) { // its value stands behind a space
-		rest := flags.Args()
-		err = flags.Parse(append([]string{"-" + alone + "=" + rest[0]}, rest[1:]...))
-	}
-	if err == nil && flags.NArg() > 0 {
-		err = fmt.Errorf("%s: unexpected argument %q", command, flags.Arg(0))
-	}
-	if errors.Is(err, flag.ErrHelp) {
-		printOptions(stderr, command, all)
+	if err := flags.parseOnlyOptions(args); err != nil {
 		return c, err
 	}
-	if err != nil {
-		fmt.Fprintf(stderr, "playground: %s\nRun \"playground %s -h\" to see the options.\n", hideCredentials(withNearest(err, all)), command)
-		return c, err
+	if badVariable != nil {
+		return c, flags.misuse("%w", badVariable)
 	}
 	if c.data != "" && c.cluster != "" {
 		fmt.Fprintln(stderr, "playground:", errDataAndCluster)
 		return c, errDataAndCluster
 	}
 	if c.web.LTIFile != "" && c.data == "" && c.cluster == "" {
-		fmt.Fprintln(stderr, "playground:", errLTIInMemory)
-		return c, errLTIInMemory
+		return c, flags.misuse("%w", errLTIInMemory)
 	}
 	return c, nil
 }
 
-// withNearest is what to say of a command line that can't be used. For an unknown option it names the one that may be meant.
-func withNearest(err error, all []option) string {
-	name, unknown := strings.CutPrefix(err.Error(), "flag provided but not defined: -")
-	if !unknown {
-		return err.Error()
-	}
-	known := make([]string, len(all))
-	for i, o := range all {
-		known[i] = o.env()
-	}
-	said := "unknown option -" + name
-	if i := slices.Index(known, nearest(option{name: name}.env(), known)); i >= 0 {
-		said += "; did you mean -" + all[i].name + "?"
-	}
-	return said
-}
-
-// isFlag tells whether an argument is this flag, without a value.
-func isFlag(argument, name string) bool { return argument == "-"+name || argument == "--"+name }
-
-func printOptions(w io.Writer, command string, all []option) {
-	fmt.Fprintf(w, "Usage: playground %s [options]\n\nOptions and their environment variables:\n", command)
+func printOptions(w io.Writer, all []option) {
+	fmt.Fprint(w, "Usage: playground serve [options]\n\nStarts the web server.\n\nOptions and their environment variables:\n")
 	for _, o := range all {
 		fmt.Fprintf(w, "  -%s, %s", o.name, o.env())
 		if o.value != "" {
@@ -253,7 +219,7 @@ func setProxies(c *config, value string) (err error) {
 func setDrainDelay(c *config, value string) error {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < 0 || d > 8*time.Second {
-		return fmt.Errorf("%q must be a duration between 0s and 8s", value)
+		return badDuration(value, "between 0s and 8s")
 	}
 	c.web.DrainDelay = d
 	return nil

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 
@@ -39,7 +38,7 @@ type practiceOptions struct {
 func printExercises(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	o, err := parsePractice(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	out, p := bufio.NewWriter(stdout), i18n.For(o.lang)
 	if o.list {
@@ -58,8 +57,7 @@ func printExercises(ctx context.Context, args []string, _ environment, stdout, s
 
 func parsePractice(args []string, stderr io.Writer) (*practiceOptions, error) {
 	o := &practiceOptions{}
-	flags := flag.NewFlagSet("playground practice", flag.ContinueOnError)
-	flags.SetOutput(stderr)
+	flags := newFlags("practice", practiceUsage, stderr)
 	flags.BoolVar(&o.list, "list", false, "list the kinds of exercises")
 	flags.IntVar(&o.count, "count", 1, "`number` of exercises, with consecutive seeds")
 	flags.Uint64Var(&o.seed, "seed", 1, "`seed` of the first exercise")
@@ -67,27 +65,14 @@ func parsePractice(args []string, stderr io.Writer) (*practiceOptions, error) {
 	flags.StringVar(&o.format, "format", "text", "output `format`: text, or json for one exercise per line")
 	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of questions and reasons: en or zh")
 	flags.BoolVar(&o.witnesses, "witnesses", false, "with -format json, include the runs that show each answer")
-	flags.Usage = func() {
-		fmt.Fprint(stderr, practiceUsage)
-		flags.PrintDefaults()
-	}
-	var kinds []string
-	for rest := args; ; rest = flags.Args()[1:] { // the kind may come before or after the options
-		if err := flags.Parse(rest); err != nil {
-			return nil, err
-		}
-		if flags.NArg() == 0 {
-			break
-		}
-		kinds = append(kinds, flags.Arg(0))
-	}
-	levelSet := false
-	flags.Visit(func(f *flag.Flag) { levelSet = levelSet || f.Name == "level" })
-	err := o.check(kinds, levelSet)
+	kinds, err := flags.parse(args, anywhere)
 	if err != nil {
-		fmt.Fprintln(stderr, "playground: practice:", err)
+		return nil, err
 	}
-	return o, err
+	if err := o.check(kinds, flags.isSet("level")); err != nil {
+		return nil, flags.misuse("%w", err)
+	}
+	return o, nil
 }
 
 func (o *practiceOptions) check(kinds []string, levelSet bool) error {

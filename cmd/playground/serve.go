@@ -46,7 +46,7 @@ func serve(ctx context.Context, args []string, env environment, stdout, stderr i
 func serveAs(ctx context.Context, clicked bool, args []string, env environment, stdout, stderr io.Writer) int {
 	c, err := parseOptions("serve", args, env, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()

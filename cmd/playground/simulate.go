@@ -17,6 +17,16 @@ import (
 	"raftplayground/web/i18n"
 )
 
+const runUsage = `Usage: playground run [options] [SCENARIO.json]
+
+Runs a simulation and prints every event, followed by any rules that were turned off and the hash of the
+final state. With -format mermaid or shiviz, the rules and the hash go to standard error.
+
+If you give a scenario file, -seed, -servers and -until override its values, and its hash is then not checked.
+
+Options:
+`
+
 // defaultUntil is how long a run without a scenario lasts, in cluster time.
 const defaultUntil = 10 * time.Second
 
@@ -24,7 +34,7 @@ const defaultUntil = 10 * time.Second
 func simulate(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	o, err := parseRun(args, stderr)
 	if err != nil {
-		return parseFailed(err)
+		return parseFailed(err, stdout)
 	}
 	scenario, err := o.scenario()
 	if err != nil {
@@ -66,12 +76,7 @@ type runOptions struct {
 
 func parseRun(args []string, stderr io.Writer) (runOptions, error) {
 	o := runOptions{given: make(map[string]bool)}
-	flags := flag.NewFlagSet("playground run", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, "Usage: playground run [options] [SCENARIO.json]\n\nRuns a simulation and prints every event, followed by any rules that were turned off and the hash of the\nfinal state. With -format mermaid or shiviz, the rules and the hash go to standard error.\n\nIf you give a scenario file, -seed, -servers and -until override its values, and its hash is then not checked.\n\nOptions:\n")
-		flags.PrintDefaults()
-	}
+	flags := newFlags("run", runUsage, stderr)
 	defaults := sim.DefaultConfig()
 	flags.Uint64Var(&o.seed, "seed", defaults.Seed, "random `seed`; the same seed always produces the same run")
 	flags.IntVar(&o.servers, "servers", defaults.Servers, "`number` of servers, from 1 to 9")
@@ -79,35 +84,24 @@ func parseRun(args []string, stderr io.Writer) (runOptions, error) {
 	flags.BoolVar(&o.heartbeats, "heartbeats", false, "include heartbeats and routine replies in diagrams")
 	flags.StringVar(&o.format, "format", "text", "output format: "+strings.Join(transcriptFormats, ", ")+" (mermaid and shiviz are diagram formats, and are always in English)")
 	flags.StringVar(&o.lang, "lang", i18n.English, "language of text output: en or zh")
-
-	// The flag package stops at the first argument that is no flag; here flags may follow the file.
-	for rest := args; ; {
-		if err := flags.Parse(rest); err != nil {
-			return o, err
-		}
-		if flags.NArg() == 0 {
-			break
-		}
+	paths, err := flags.parse(args, anywhere)
+	if err != nil {
+		return o, err
+	}
+	for _, path := range paths {
 		if o.path != "" {
-			return o, complain(stderr, "expected one scenario file, but got %s and %s", o.path, flags.Arg(0))
+			return o, flags.misuse("expected one scenario file, but got %s and %s", o.path, path)
 		}
-		o.path = flags.Arg(0)
-		rest = flags.Args()[1:]
+		o.path = path
 	}
 	flags.Visit(func(f *flag.Flag) { o.given[f.Name] = true })
 	switch {
 	case !slices.Contains(transcriptFormats, o.format):
-		return o, complain(stderr, "-format is %q, but must be one of %s", o.format, strings.Join(transcriptFormats, ", "))
+		return o, flags.misuse("-format is %q, but must be one of %s", o.format, strings.Join(transcriptFormats, ", "))
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
-		return o, complain(stderr, "-lang is %q, but must be en or zh", o.lang)
+		return o, flags.misuse("-lang is %q, but must be en or zh", o.lang)
 	}
 	return o, nil
-}
-
-func complain(stderr io.Writer, format string, args ...any) error {
-	err := fmt.Errorf(format, args...)
-	fmt.Fprintln(stderr, "playground:", err)
-	return err
 }
 
 // source names what is run, for error messages.

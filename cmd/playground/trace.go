@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"crypto/rand"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -56,32 +55,25 @@ Exit status with -check:
 
 // showTrace opens a file, or the standard input, in the browser.
 func showTrace(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
-	flags := flag.NewFlagSet("trace", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() {
-		fmt.Fprint(stderr, traceUsage)
-		flags.PrintDefaults()
-		fmt.Fprint(stderr, traceCodes)
-	}
+	flags := newFlags("trace", traceUsage, stderr)
+	flags.notes = traceCodes
 	check := flags.Bool("check", false, "print the verdict and exit, instead of opening the page")
 	format := flags.String("format", "text", "`format` of the verdict: text or json. json implies -check, and sends other output to standard error")
 	port := flags.Int("port", 0, "localhost port for the web page; 0 picks a free port")
 	opens := flags.Bool("open", true, "open the page in a browser")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
-	}
-	if flags.NArg() == 0 {
-		flags.Usage()
-		return exitUnusable
-	}
-	if *format != "text" && *format != "json" {
-		fmt.Fprintf(stderr, "playground: trace: -format is %q, but must be text or json\n", *format)
-		return exitUnusable
+	files, err := flags.parse(args, beforeFiles)
+	switch {
+	case err != nil:
+		return parseFailed(err, stdout)
+	case len(files) == 0:
+		return flags.refuse("specify a file, or - for standard input, for example: go test -run 3A | playground trace -")
+	case *format != "text" && *format != "json":
+		return flags.refuse("-format is %q, but must be text or json", *format)
 	}
 	if *check || *format == "json" {
-		return checkTrace(ctx, flags.Args(), *format == "json", os.Stdin, stdout, stderr)
+		return checkTrace(ctx, files, *format == "json", os.Stdin, stdout, stderr)
 	}
-	input, err := openTraceInput(flags.Args(), os.Stdin, stdout)
+	input, err := openTraceInput(files, os.Stdin, stdout)
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err != nil {

@@ -115,8 +115,6 @@ func statTrace(name string) (isPipe bool, err error) {
 	}
 	info, err := os.Stat(name)
 	switch {
-	case errors.Is(err, fs.ErrNotExist) && strings.HasPrefix(name, "-"):
-		return false, fmt.Errorf("%s comes after a file name; put options before the files", name)
 	case errors.Is(err, fs.ErrNotExist):
 		return false, fmt.Errorf("file %s does not exist", name)
 	case err != nil:

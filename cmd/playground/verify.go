@@ -1,8 +1,8 @@
 package main
 
 import (
+	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -22,20 +22,19 @@ type verified struct {
 }
 
 // verifyCertificates replays the runs in certificates, and says of each file what they show.
-func verifyCertificates(args []string, stdout, stderr io.Writer) int {
-	flags := flag.NewFlagSet("playground lesson verify", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
+func verifyCertificates(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	flags := lessonFlags("lesson verify", stderr)
 	format := flags.String("format", "text", "")
 	own := flags.String("lessons", "", "")
-	if err := flags.Parse(args); err != nil {
-		return parseFailed(err)
+	paths, err := flags.parse(args, beforeFiles)
+	if err != nil {
+		return parseFailed(err, stdout)
 	}
 	switch {
 	case *format != "text" && *format != "csv":
-		return misused(stderr, "lesson verify: -format is %q, but must be text or csv", *format)
-	case flags.NArg() == 0:
-		return misused(stderr, "lesson verify: specify certificate files, a directory or a ZIP archive")
+		return flags.refuse("-format is %q, but must be text or csv", *format)
+	case len(paths) == 0:
+		return flags.refuse("specify certificate files, a directory or a ZIP archive")
 	}
 	library, err := openLibrary(*own, slog.New(slog.NewTextHandler(stderr, nil)))
 	if err != nil {
@@ -44,12 +43,12 @@ func verifyCertificates(args []string, stdout, stderr io.Writer) int {
 	}
 	var all []verified
 	var proofs []*certificate.Proof
-	err = walkSubmissions(flags.Args(), certificate.MaxFile, func(f submission) {
+	err = walkSubmissions(paths, certificate.MaxFile, func(f submission) {
 		v := verify(f, library)
 		all, proofs = append(all, v), append(proofs, v.proof)
 	})
 	if err == nil && len(all) == 0 {
-		err = fmt.Errorf("no files found in %s", strings.Join(flags.Args(), ", "))
+		err = fmt.Errorf("no files found in %s", strings.Join(paths, ", "))
 	}
 	if err != nil {
 		fmt.Fprintln(stderr, "playground: lesson verify:", err)

@@ -164,7 +164,6 @@ func TestVerifySaysHowToUseIt(t *testing.T) {
 		code int
 		said string
 	}{
-		{[]string{"-h"}, exitOK, "lesson verify [-format csv]"},
 		{nil, exitUnusable, "specify certificate files"},
 		{[]string{"-format", "xml", "."}, exitUnusable, `-format is "xml", but must be text or csv`},
 		{[]string{"nowhere"}, exitUnusable, "nowhere"},

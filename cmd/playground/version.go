@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"runtime"
@@ -11,9 +13,17 @@ import (
 // release is set by the build of a release: -ldflags "-X main.release=v1.2.3".
 var release string
 
-func printVersion(_ context.Context, _ []string, _ environment, stdout, _ io.Writer) int {
-	fmt.Fprintf(stdout, "playground %s %s %s/%s\n", version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
+// printVersion is `playground version`. Scripts may pass it anything, so a mistake is only a warning.
+func printVersion(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	flags := newFlags("version", "Usage: playground version\n\nPrints the version of this program, the Go version that built it, and the platform.\n", stderr)
+	if !errors.Is(flags.parseOnlyOptions(args), flag.ErrHelp) {
+		writeVersion(stdout)
+	}
 	return exitOK
+}
+
+func writeVersion(w io.Writer) {
+	fmt.Fprintf(w, "playground %s %s %s/%s\n", version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }
 
 // version is the release, or what the Go tool knows of the source it was built from.
