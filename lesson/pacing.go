@@ -44,7 +44,7 @@ func (s *script) patience() raft.Micros {
 }
 
 // A pacer decides when the clock runs in a task, from the rounds and the patience that the player gets too. The player's
-// test replays testdata/pacing.ndjson to confirm that it stops the clock at the same moments.
+// test replays the routes of TestPacing to confirm that it stops the clock at the same moments.
 type pacer struct {
 	rounds   []Round
 	patience raft.Micros

@@ -208,5 +208,5 @@ func TestPacing(t *testing.T) {
 			}
 		}
 	}
-	golden.Compare(t, "testdata/pacing.ndjson", out.Bytes())
+	golden.Export(t, "pacing.ndjson", out.Bytes())
 }

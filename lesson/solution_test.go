@@ -9,8 +9,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// TestSolutionActions records the actions in the solutions of the built-in lessons and their times, and compares them
-// with a stored file. The page's test reads the file to check that every action is possible without seeing the ring.
+// TestSolutionActions records the actions in the solutions of the built-in lessons and their times.
+// The page's test reads them to check that every action is possible without seeing the ring.
 func TestSolutionActions(t *testing.T) {
 	var out bytes.Buffer
 	for _, l := range courseForTests(t) {
@@ -38,7 +38,7 @@ func TestSolutionActions(t *testing.T) {
 			}
 		}
 	}
-	golden.Compare(t, "testdata/deeds.ndjson", out.Bytes())
+	golden.Export(t, "deeds.ndjson", out.Bytes())
 }
 
 func actionNow(t *testing.T, l *Lesson, s *Step, d *Instruction, c *sim.Cluster) []byte {

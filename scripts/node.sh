@@ -70,6 +70,21 @@ bundle() {
   rm -rf "$out"
   node_modules/.bin/esbuild "$@" --bundle --platform=node --format=esm --target=node20 --packages=external \
     --sourcemap=inline --sources-content=false --outbase="$folder" --outdir="$out" --out-extension:.js=.mjs --log-level=warning
+  generate
+}
+
+# generate runs the Go tests whose output the bundles read. Those name each test by its command: see src/run/go-output.ts.
+# The output goes into this run's own folder, so it is never stale, and no other process writes there.
+generate() {
+  local package test packages=() tests=
+  while read -r _ _ package _ test; do
+    packages+=("$package")
+    tests+="|$test"
+  done < <(LC_ALL=C grep -rhoE '"go test \./[a-z0-9/]+ -run Test[A-Za-z0-9]+"' "$out" | tr -d '"' | sort -u)
+  export GOLDEN_OUTPUT=$PWD/$out/go
+  [[ -n $tests ]] || return 0
+  (cd .. && GOGC=400 go test -count=1 -vet=off -short=false -run "^(${tests#|})\$" "${packages[@]}") >"$out/go.log" 2>&1 ||
+    fail "$(cat "$out/go.log")"$'\n'"The TypeScript tests didn't run, because they read the output of these Go tests."
 }
 
 fail() {

@@ -14,8 +14,9 @@ import (
 // TestEventsOfTheFinds writes the events of each find, with the violations, and those of the same steps with the rule kept, where
 // nothing falls. The page's judge of traces reads them: from the same events it must find the same violations.
 func TestEventsOfTheFinds(t *testing.T) {
-	var broken, kept bytes.Buffer
+	var broken, kept, hashes bytes.Buffer
 	for _, f := range finds(t) {
+		brokenFrom, keptFrom := broken.Len(), kept.Len()
 		run(t, f.scenario, begin(&broken, f))
 		cfg := f.scenario.Config
 		cfg.Broken = raft.RuleSet{}
@@ -24,9 +25,12 @@ func TestEventsOfTheFinds(t *testing.T) {
 			t.Fatal(err)
 		}
 		p.playAll(f.steps)
+		hashes.WriteString(golden.Summary(f.rule.String()+" broken", broken.Bytes()[brokenFrom:]))
+		hashes.WriteString(golden.Summary(f.rule.String()+" kept", kept.Bytes()[keptFrom:]))
 	}
-	golden.Compare(t, "testdata/told/broken.ndjson", broken.Bytes())
-	golden.Compare(t, "testdata/told/kept.ndjson", kept.Bytes())
+	golden.Export(t, "broken.ndjson", broken.Bytes())
+	golden.Export(t, "kept.ndjson", kept.Bytes())
+	golden.Compare(t, "testdata/hashes.txt", hashes.Bytes())
 }
 
 // TestEventsOfRestarts writes the events of random runs in which servers crash and start again, again and again, and all rules are kept. The
@@ -45,7 +49,7 @@ func TestEventsOfRestarts(t *testing.T) {
 			t.Errorf("seed %d: %+v", seed, p.c.Violations()[0])
 		}
 	}
-	golden.Compare(t, "testdata/told/restarts.ndjson", out.Bytes())
+	golden.Export(t, "restarts.ndjson", out.Bytes())
 }
 
 // begin writes a line that names the run, and returns an observer that writes its events behind it.

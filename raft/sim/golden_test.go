@@ -12,16 +12,17 @@ import (
 	"raftplayground/raft"
 )
 
-// TestGoldenStreams replays the scenarios in testdata/golden and compares their events and states with stored streams. It detects
-// changes of the engine's behaviour. The page's reducer is tested with the same files, so that Go and TypeScript agree.
+// TestGoldenStreams replays the scenarios in testdata/golden and compares their events and states with stored hashes. It detects
+// changes of the engine's behavior. The page's reducer is tested with the same streams, so that Go and TypeScript agree.
+// To see what changed in a stream, run this test before and after the change, each time with another folder in GOLDEN_OUTPUT.
 func TestGoldenStreams(t *testing.T) {
+	var hashes bytes.Buffer
 	for _, stored := range GoldenScenarios(t) {
-		name := filepath.Join("testdata", "golden", stored.Name)
-		t.Run(stored.Name, func(t *testing.T) {
-			got := goldenStream(t, stored.Scenario)
-			golden.Compare(t, name+".ndjson", got)
-		})
+		stream := goldenStream(t, stored)
+		golden.Export(t, stored.Name+".ndjson", stream)
+		hashes.WriteString(golden.Summary(stored.Name, stream))
 	}
+	golden.Compare(t, "testdata/golden/hashes.txt", hashes.Bytes())
 }
 
 // GoldenScenario is a scenario in testdata/golden with the name of its file.
@@ -54,7 +55,7 @@ func GoldenScenarios(t *testing.T) []GoldenScenario {
 
 // goldenStream returns a run as lines {"state":...} and {"event":...}. There is a state after New, at every tenth of the run,
 // after every action, and at the end. In manual mode states also contain the "choices".
-func goldenStream(t *testing.T, s Scenario) []byte {
+func goldenStream(t *testing.T, s GoldenScenario) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	var events [][]byte
@@ -87,7 +88,7 @@ func goldenStream(t *testing.T, s Scenario) []byte {
 		until := s.Until * tenth / 10
 		for len(next) > 0 && next[0].At <= until {
 			if err := c.Do(next[0]); err != nil {
-				t.Fatalf("%+v: %v", next[0], err)
+				t.Fatalf("%s: %+v: %v", s.Name, next[0], err)
 			}
 			next = next[1:]
 			flush()

@@ -12,11 +12,10 @@ import (
 	"raftplayground/raft"
 )
 
-// TestPossible records which commands are refused at certain moments of the golden scenarios, with the causes, and compares them
-// with a stored file. The page predicts refusals; its test reads the same file. Leadership transfers are too short to occur in
-// the golden scenarios, so they have their own runs, and so has a full line of waiting operations.
+// TestPossible records which commands are refused at certain moments of the golden scenarios, with the causes. The page
+// predicts refusals, and its test compares them with these. Leadership transfers are too short to occur in the golden scenarios,
+// so they have their own runs, and so has a full line of waiting operations.
 func TestPossible(t *testing.T) {
-	const path = "testdata/possible.ndjson"
 	var got bytes.Buffer
 	for _, s := range GoldenScenarios(t) {
 		c, err := New(s.Config, nil)
@@ -39,7 +38,7 @@ func TestPossible(t *testing.T) {
 		got.Write(possibleNow(t, c))
 		got.WriteByte('\n')
 	}
-	golden.Compare(t, path, got.Bytes())
+	golden.Export(t, "possible.ndjson", got.Bytes())
 }
 
 // handingOver returns clusters whose leader transfers leadership to a server that does not answer: one with a learner, and one in

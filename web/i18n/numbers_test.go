@@ -33,5 +33,5 @@ func TestNumberFormats(t *testing.T) {
 			fmt.Fprintf(&out, "{\"format\":%q,\"n\":%s,\"en\":%q,\"zh\":%q}\n", format, n, formatted[English], formatted[Chinese])
 		}
 	}
-	golden.Compare(t, "testdata/numbers.ndjson", out.Bytes())
+	golden.Export(t, "numbers.ndjson", out.Bytes())
 }

@@ -2,11 +2,13 @@ package picture
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
-	"flag"
 	"html"
+	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -16,8 +18,6 @@ import (
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
-
-var drawnRuns = flag.Uint64("runs", 16, "how many random runs to write to testdata/drawn.ndjson")
 
 // drawnMoment is a state, and what its image says.
 type drawnMoment struct {
@@ -31,6 +31,7 @@ type drawnMoment struct {
 }
 
 // static/src/views/log/server-drawn.test.ts checks that the page says the same about each of these moments.
+// DRAWN_RUNS chooses more runs.
 func TestMarksOfRandomRuns(t *testing.T) {
 	var out bytes.Buffer
 	count := 0
@@ -44,13 +45,17 @@ func TestMarksOfRandomRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for seed := range *drawnRuns {
+	runs, err := strconv.ParseUint(cmp.Or(os.Getenv("DRAWN_RUNS"), "16"), 10, 64)
+	if err != nil {
+		t.Fatalf("DRAWN_RUNS: %v", err)
+	}
+	for seed := range runs {
 		disturb(t, 5+seed, 3+int(seed%3), note)
 	}
 	for _, at := range []raft.Micros{1_300_000, 1_500_000, 1_700_000, 2_400_000, 2_600_000} {
 		note(staleReads(t, at))
 	}
-	golden.Compare(t, "testdata/drawn.ndjson", out.Bytes())
+	golden.Export(t, "drawn.ndjson", out.Bytes())
 }
 
 // staleReads has moments that random runs rarely reach. S3 is an old leader with a conflicting entry, and answers two reads

@@ -1,9 +1,11 @@
-// Package golden compares the output of tests with stored files.
+// Package golden compares the output of tests with stored files, and passes output on to the TypeScript tests.
 package golden
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,35 +13,47 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files instead of comparing with them")
 
-// Compare fails the test if got differs from the file at path. With the flag -update it writes the file instead.
+// Compare fails the test and prints the difference if got differs from the file at path. With the flag -update it writes the file instead.
 func Compare(t testing.TB, path string, got []byte) {
 	t.Helper()
 	if *update {
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		write(t, path, got)
 	}
 	want, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if at := firstDifference(got, want); at >= 0 {
-		t.Errorf("output differs from %s at byte %d, line %d; if the change is intended, rerun with -update", path, at, 1+bytes.Count(got[:at], []byte{'\n'}))
+	if !bytes.Equal(got, want) {
+		t.Errorf("output (+) differs from %s (-); if the change is intended, rerun with -update\n%s", path, difference(string(want), string(got)))
 	}
 }
 
-// firstDifference returns the index of the first difference; -1 if there is none.
-func firstDifference(a, b []byte) int {
-	for i := range min(len(a), len(b)) {
-		if a[i] != b[i] {
-			return i
-		}
+// Export writes data to $GOLDEN_OUTPUT/<name of the test>/<name>, or nowhere if that variable is empty. It is for output that only
+// TypeScript tests read: scripts/node.sh runs the tests that they name, with a new folder each time.
+func Export(t testing.TB, name string, data []byte) {
+	t.Helper()
+	folder := os.Getenv("GOLDEN_OUTPUT")
+	if folder == "" {
+		return
 	}
-	if len(a) == len(b) {
-		return -1
+	if !filepath.IsAbs(folder) {
+		t.Fatalf("GOLDEN_OUTPUT is %q; use an absolute path, because each package's tests run in their own folder", folder)
 	}
-	return min(len(a), len(b))
+	write(t, filepath.Join(folder, t.Name(), name), data)
+}
+
+// Summary returns a line for a golden file that pins data too large to commit.
+func Summary(name string, data []byte) string {
+	sum := sha256.Sum256(data)
+	return fmt.Sprintf("%s: %d lines, hash %x\n", name, bytes.Count(data, []byte{'\n'}), sum[:8])
+}
+
+func write(t testing.TB, path string, data []byte) {
+	t.Helper()
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, data, 0o644); err != nil {
+		t.Fatal(err)
+	}
 }

@@ -1,11 +1,10 @@
 // The player must stop the clock where `lesson check` does, or the check would judge routes that no learner can take.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate as idle } from "node:timers/promises";
 
-import { find } from "../run/goldens";
+import { outputLines } from "../run/go-output";
 import type { Command } from "../wire/protocol";
 import type { Deck } from "./deck";
 import type { Step } from "./lesson";
@@ -66,7 +65,7 @@ async function stopsOf(route: Route): Promise<readonly number[]> {
 }
 
 test("the player stops the clock where lesson check does", async () => {
-  const lines = readFileSync(find("lesson/testdata/pacing.ndjson"), "utf8").trim().split("\n");
+  const lines = outputLines("go test ./lesson -run TestPacing", "pacing.ndjson");
   for (const route of lines.map((line) => JSON.parse(line) as Route))
     assert.deepEqual(
       await stopsOf(route),

@@ -1,12 +1,12 @@
 // The golden streams that the Go simulation wrote, for tests: events with states between.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
 
 import { isObject } from "../wire/json";
 import { checkFrame, parseTold } from "../wire/protocol";
 import type { Command, Event, State } from "../wire/protocol";
+import { outputFolder, outputLines } from "./go-output";
 import type { Recorded } from "./past";
 
 export type GoldenLine =
@@ -14,13 +14,13 @@ export type GoldenLine =
   /** With a state of manual mode come the choices that it leaves, each as a command. */
   | { readonly state: State; readonly choices: unknown };
 
-const folder = find(join("raft", "sim", "testdata", "golden"));
+const streams = "go test ./raft/sim -run TestGoldenStreams";
 
-export const goldens: readonly string[] = readdirSync(folder).filter((name) => name.endsWith(".ndjson"));
+export const goldens: readonly string[] = readdirSync(outputFolder(streams));
 
 /** golden reads a stream. Each line is checked as if it came over the socket; the first is a state. */
 export function golden(name: string): readonly GoldenLine[] {
-  const lines = readFileSync(join(folder, name), "utf8").trimEnd().split("\n");
+  const lines = outputLines(streams, name);
   return lines.map((line) => {
     const value: unknown = JSON.parse(line);
     if (isObject(value) && "event" in value) return { event: eventOf(value["event"]) };
@@ -34,7 +34,8 @@ export type Run = { readonly rule: string; readonly servers: readonly string[]; 
 /** runs reads what Go told of those: `broken`, `kept`, and `restarts`, in which all rules are. */
 export function runs(name: "broken" | "kept" | "restarts"): readonly Run[] {
   const all: { rule: string; servers: string[]; events: Event[] }[] = [];
-  for (const line of readFileSync(find(join("raft", "search", "testdata", "told", `${name}.ndjson`)), "utf8").trimEnd().split("\n")) {
+  const source = name === "restarts" ? "go test ./raft/search -run TestEventsOfRestarts" : "go test ./raft/search -run TestEventsOfTheFinds";
+  for (const line of outputLines(source, `${name}.ndjson`)) {
     const value: unknown = JSON.parse(line);
     assert.ok(isObject(value));
     if ("rule" in value && "servers" in value && !("kind" in value)) {
@@ -58,7 +59,7 @@ export type Choice = {
 
 /** choices reads what Go noted of moments of those streams. */
 export function choices(): readonly Choice[] {
-  const lines = readFileSync(find(join("raft", "sim", "testdata", "possible.ndjson")), "utf8").trimEnd().split("\n");
+  const lines = outputLines("go test ./raft/sim -run TestPossible", "possible.ndjson");
   return lines.map((line) => {
     const value = JSON.parse(line) as Choice;
     return { ...value, state: stateOf(value) };
@@ -70,7 +71,7 @@ export type Deed = { readonly lesson: string; readonly step: string; readonly co
 
 /** deeds reads what Go noted of the built-in lessons. */
 export function deeds(): readonly Deed[] {
-  const lines = readFileSync(find(join("lesson", "testdata", "deeds.ndjson")), "utf8").trimEnd().split("\n");
+  const lines = outputLines("go test ./lesson -run TestSolutionActions", "deeds.ndjson");
   return lines.map((line) => {
     const value = JSON.parse(line) as Deed;
     return { ...value, state: stateOf(value) };
@@ -83,7 +84,10 @@ export type Told = { readonly event: Recorded; readonly en: string; readonly zh:
 /** sentences reads what Go tells of those streams: of each key that tells an event some. With violations, what it tells of those
  *  that broken rules have led to: of each kind one. */
 export function sentences(of: "sentences" | "violations" = "sentences"): readonly Told[] {
-  const lines = readFileSync(find(join("web", "i18n", "testdata", `${of}.ndjson`)), "utf8").trimEnd().split("\n");
+  const lines =
+    of === "violations"
+      ? outputLines("go test ./web/i18n -run TestSentencesOfTheViolations", "violations.ndjson")
+      : readFileSync("../web/i18n/testdata/sentences.ndjson", "utf8").trimEnd().split("\n");
   return lines.map((line) => {
     const value = JSON.parse(line) as Told;
     return { ...value, event: eventOf(value.event) };
@@ -92,7 +96,7 @@ export function sentences(of: "sentences" | "violations" = "sentences"): readonl
 
 /** firings reads what Go tells of what each rule had to do with the kinds of events that name it. */
 export function firings(): readonly (Told & { readonly rule: string })[] {
-  const lines = readFileSync(find(join("web", "i18n", "testdata", "firings.ndjson")), "utf8").trimEnd().split("\n");
+  const lines = outputLines("go test ./web/i18n -run TestEveryRuleHasSentences", "firings.ndjson");
   return lines.map((line) => {
     const value = JSON.parse(line) as Told & { readonly rule: string };
     return { ...value, event: eventOf(value.event) };
@@ -104,7 +108,7 @@ export type Written = { readonly format: string; readonly n: number; readonly en
 
 /** numbers reads how Go writes numbers. */
 export function numbers(): readonly Written[] {
-  const lines = readFileSync(find(join("web", "i18n", "testdata", "numbers.ndjson")), "utf8").trimEnd().split("\n");
+  const lines = outputLines("go test ./web/i18n -run TestNumberFormats", "numbers.ndjson");
   return lines.map((line) => JSON.parse(line) as Written);
 }
 
@@ -121,15 +125,4 @@ function stateOf(line: unknown): State {
   const frame = checkFrame({ kind: "keyframe", epoch: "golden", seq: 0, playing: false, speed: 1, state });
   assert.ok(frame.kind === "keyframe", `not a state: ${JSON.stringify(line).slice(0, 200)}`);
   return frame.state;
-}
-
-/** find looks for a path of the repository from here upwards: the tests may run from any folder in it. */
-export function find(path: string): string {
-  let here = process.cwd();
-  while (!existsSync(join(here, path))) {
-    const up = dirname(here);
-    assert.notEqual(up, here, `${path} is nowhere above ${process.cwd()}`);
-    here = up;
-  }
-  return join(here, path);
 }

@@ -193,5 +193,11 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   assert.deepEqual(unchecked, [], "each text needs a condition, and an experiment that shows the text");
   const golden = "src/words/testdata/cards.txt";
   if (process.env["UPDATE"]) writeFileSync(golden, cards);
-  assert.equal(cards, readFileSync(golden, "utf8"));
+  const [got, want] = [cards.split("\n"), readFileSync(golden, "utf8").split("\n")];
+  // Node would print both texts, and cut them off before a late difference.
+  for (let i = 0; i < Math.max(got.length, want.length); i++) {
+    if (got[i] === want[i]) continue;
+    const lines = `-${i + 1}: ${want[i] ?? "(end)"}\n+${i + 1}: ${got[i] ?? "(end)"}`;
+    assert.fail(`output (+) differs from ${golden} (-); if the change is intended, rerun with UPDATE=1\n${lines}`);
+  }
 });

@@ -2,12 +2,12 @@
 // marks that it draws at moments of random runs, and the page must have the same ones.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import test from "node:test";
 
 import type { TemplateResult } from "lit-html";
 
 import { conditionOf } from "../../run/condition";
+import { outputLines } from "../../run/go-output";
 import { ofCluster } from "../../run/membership";
 import { Past } from "../../run/past";
 import type { State } from "../../wire/protocol";
@@ -30,10 +30,9 @@ type Moment = Readonly<Record<"large" | "small" | "labels" | "clients", readonly
   readonly state: State;
 };
 
-const moments = readFileSync("../web/picture/testdata/drawn.ndjson", "utf8")
-  .trim()
-  .split("\n")
-  .map((line) => JSON.parse(line) as Moment);
+const moments = outputLines("go test ./web/picture -run TestMarksOfRandomRuns", "drawn.ndjson").map(
+  (line) => JSON.parse(line) as Moment,
+);
 
 function modelOf({ state, lang }: Moment): Model {
   const [all, paxos] = lang === "en" ? [en, enPaxos] : [zh, zhPaxos];

@@ -1,9 +1,9 @@
 // Images are drawn by the server, which has its own copy of the layout: see internal/draw/ringsvg.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import test from "node:test";
 
+import { outputLines } from "../../run/go-output";
 import { stage } from "./geometry";
 import { seats } from "./sides";
 
@@ -18,7 +18,7 @@ type Layout = {
 };
 
 test("an image has its servers and clients where the page has them", () => {
-  const lines = readFileSync("../internal/draw/ringsvg/testdata/layouts.ndjson", "utf8").trim().split("\n");
+  const lines = outputLines("go test ./internal/draw/ringsvg -run TestLayoutsMatchThePage", "layouts.ndjson");
   for (const line of lines) {
     const layout = JSON.parse(line) as Layout;
     const nameOf = (i: number): string => `S${i + 1}`;
