@@ -1,4 +1,4 @@
-// Defines pg-experiment. The experiment pages load this script directly, and other pages use browser/load-experiment.ts.
+// Defines pg-experiment. The experiment pages load this script directly, and other pages load it on demand.
 
 import { reloadAfterUpgrade } from "./browser/upgrade";
 import { ExperimentElement } from "./experiment/element";
