@@ -205,7 +205,7 @@ func (o *Options) says(m *sim.Message) string {
 	case pillWords[word] != "":
 		return t(pillWords[word])
 	case word == "ui.message.entries":
-		if announcesLeader(&m.Raft) {
+		if announcesLeader(&m.Raft) && m.Raft.Entries[0].Term == m.Raft.Term {
 			return t("ui.says.leads")
 		}
 		return o.entryText(&m.Raft.Entries[max(0, slices.IndexFunc(m.Raft.Entries, isWrite))])

@@ -61,14 +61,14 @@ test("a leader sends entries until they are answered: in plain words each says i
 test("a leader says that it won only until its first entry is committed", () => {
   const entries = [{ index: 1, term: 1, type: "noop" }, { index: 2, term: 1, type: "write", data: { key: "x", value: "1" } }] as const;
   const says = (leaderCommit: number): string | undefined =>
-    spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", entries, leaderCommit }, { state: state(), words: translator(en, "en") });
+    spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 1, entries, leaderCommit }, { state: state(), words: translator(en, "en") });
   assert.deepEqual([0, 1].map(says), ["I won", "x=1"]);
 });
 
 const noop = (index: number, term: number) => ({ index, term, type: "noop" }) as const;
 
 test("a new leader's message names its consistency check while a running server's log conflicts", () => {
-  const message = { id: 1, type: "AppendEntries", from: "S1", to: "S2", entries: [noop(3, 4)], prevLogIndex: 2, prevLogTerm: 3 };
+  const message = { id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 4, entries: [noop(3, 4)], prevLogIndex: 2, prevLogTerm: 3 };
   const says = (third: Partial<Server>, hidden: readonly Part[] = []): string | undefined => {
     const servers = [server("S1", { log: [noop(1, 1), noop(2, 3), noop(3, 4)] }), server("S2"), server("S3", third)];
     return spoken(message, { state: state({ servers }), words: translator(en, "en"), hidden });

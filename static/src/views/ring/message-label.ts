@@ -40,9 +40,12 @@ export function spoken(message: Message, { state, words, past, hidden }: Pick<Mo
       const { prevLogIndex: index = 0, prevLogTerm: term, leaderCommit = 0 } = message;
       // Once the leader's first entry is committed, its election is old news.
       const isOld = entry.index <= leaderCommit;
-      if (!isOld && entry.type === "noop" && entry.term !== term)
-        return !hidden?.includes("logs") && hasConflict(from, index, state) ? t("ui.says.check", { index, term }) : t("ui.says.leads");
-      const named = (isOld && entries.find(({ type }) => type !== "noop")) || entry;
+      if (!isOld && entry.type === "noop" && entry.term !== term) {
+        if (!hidden?.includes("logs") && hasConflict(from, index, state)) return t("ui.says.check", { index, term });
+        // An earlier leader's no-op is sent to repair a log.
+        if (entry.term === message.term) return t("ui.says.leads");
+      }
+      const named = entries.find(({ type }) => type !== "noop") ?? entry;
       return named.type === "noop" && hidden?.includes("noops") ? "" : entryText(named, words);
     }
     case "appendOk": // a heartbeat is answered, too; only a leader can tell the difference

@@ -263,7 +263,9 @@ export class Chart {
     const { id, from, to } = message;
     const glyph = glyphOf(message);
     const isHopeless = dies !== undefined || ["crashed", "frozen"].includes(this.bars.get(to)?.last?.look ?? "");
-    const fan = spans === this.beats || this.#fans.isRoutine(message, isHopeless) ? undefined : this.#fans.of(message, at, this.folds.hop);
+    // In manual mode, the visitor delivers each message and expects to see it.
+    const isHeld = arrives === undefined && dies === undefined;
+    const fan = spans === this.beats || (this.#fans.isRoutine(message, isHopeless) && !isHeld) ? undefined : this.#fans.of(message, at, this.folds.hop);
     const arrow: Arrow = { id, seq, from, to, start: at, ...course({ at, arrives, dies }), glyph, fan };
     if (fan) this.folds.busy(at, arrow.end);
     else if (!isReply(glyph)) this.folds.beat(at);

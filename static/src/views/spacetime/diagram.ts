@@ -151,7 +151,7 @@ export class Spacetime extends View {
           <button class="bare" type="button" popovertarget="spacetime-key" aria-label=${t("ui.spacetime.key")} title=${t("ui.spacetime.key")}>?</button>
           ${bare(zoomOutIcon, t("ui.spacetime.zoomOut"), () => this.#zoom(zoomStep))}
           ${bare(zoomInIcon, t("ui.spacetime.zoomIn"), () => this.#zoom(1 / zoomStep))}
-          ${bare(fitIcon, t("ui.spacetime.fit"), () => this.#move({ kind: "fit" }))}
+          ${bare(fitIcon, t("ui.spacetime.fit"), () => this.#move({ kind: "fit", grows: this.model?.playing === true }))}
           <button class="bare" type="button" aria-pressed=${this.#scale.follows ? "true" : "false"} aria-label=${t("ui.spacetime.follow")} title=${t("ui.spacetime.follow")}
             @click=${() => this.#follow()}>${followIcon}</button>
           <button class="bare" type="button" data-travel aria-expanded=${this.#showsTravel} aria-label=${t("ui.spacetime.travel")} title=${t("ui.spacetime.travel")}

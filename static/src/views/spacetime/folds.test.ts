@@ -148,6 +148,26 @@ test("competing candidates have their counts on the lanes, and no words on their
   );
 });
 
+test("a repair in manual mode shows its reply, and an earlier leader's no-op doesn't claim a win", () => {
+  const { chart } = run("election.ndjson");
+  const append = { type: "AppendEntries", from: "S1", to: "S2", term: 3, prevLogIndex: 1, prevLogTerm: 1 };
+  const messages = [
+    { ...append, entries: [{ index: 2, term: 2, type: "noop" }] },
+    { type: "AppendEntriesReply", from: "S2", to: "S1", term: 3, success: true, matchIndex: 2 },
+  ];
+  for (const [id, message] of messages.entries()) {
+    const at = 1000 + 30_000 * id;
+    chart.add({ kind: "sent", at, seq: 2 * id + 1, message: { ...message, id } } as Event);
+    chart.add({ kind: "delivered", at: at + 25_000, seq: 2 * id + 2, message: id } as Event);
+  }
+  const size = { width: 800, height: 190 };
+  const made = picture(chart, { start: 0, span: 100_000, follows: false }, size, "folded", 60_000);
+  assert.deepEqual(
+    captionsOf(made, wording).map(({ text }) => text),
+    ["no-op", "saved"],
+  );
+});
+
 test("a wipe isn't hidden by its crash, nor a second cut by the first", () => {
   const { chart } = run("election.ndjson");
   const hardState = { currentTerm: 0 };

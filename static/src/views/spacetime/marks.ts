@@ -18,7 +18,7 @@ export class Marks {
 
   /** on places the marks of a run on its line; part is how far along it an instant stands, from 0 to 1. */
   on(past: Past, part: (at: Micros) => number, actions: readonly Deed[] = []): TemplateResult {
-    const all = [...this.of(past), ...actions.map(markOf)].filter(({ at }) => part(at) >= 0 && part(at) <= 1).sort((a, b) => a.at - b.at);
+    const all = [...this.of(past), ...actions.filter(isMarked).map(markOf)].filter(({ at }) => part(at) >= 0 && part(at) <= 1).sort((a, b) => a.at - b.at);
     return html`<span class="marks" aria-hidden="true">${spread(all, part).map(({ at, tone }) => html`<i class=${tone} data-at=${(100 * part(at)).toFixed(1)}></i>`)}</span>`;
   }
 
@@ -40,6 +40,11 @@ export class Marks {
 /** place moves what was drawn to where it stands: the page's policy lets no style attribute through. */
 export function place(root: ParentNode): void {
   for (const mark of root.querySelectorAll<HTMLElement>("[data-at]")) mark.style.left = `${mark.dataset["at"] ?? 0}%`;
+}
+
+/** Manual mode takes a delivery for every message, and those would bury the other marks. */
+function isMarked(deed: Deed): boolean {
+  return deed.do !== "deliver";
 }
 
 function markOf({ at, key }: Deed): Mark {

@@ -49,6 +49,8 @@ test("panning moves by a share of what is in sight, ends at the edges, and stops
 test("fit shows all there is", () => {
   const all = moved(scale, { kind: "fit" }, extent);
   assert.ok(all.start <= extent.first && all.start + all.span >= extent.last);
+  const playing = moved(scale, { kind: "fit", grows: true }, extent);
+  assert.ok(moved(playing, { kind: "follow", at: extent.last }, extent).start <= extent.first);
 });
 
 test("revealing moves no more than it takes", () => {
