@@ -109,6 +109,9 @@ test("every control is named, reached and changed by keyboard", async ({ still }
   const v = await still();
   await v.press("n");
   await panel(v).locator("[data-tab=timing]:focus").waitFor();
+  await v.page.locator("[data-closes=settings]").press("Enter");
+  await v.page.locator("[data-opens=settings]:focus").press("Enter");
+  await panel(v).locator("[data-tab=timing]:focus").waitFor();
   for (const tab of ["timing", "options"]) {
     const controls = await panel(v).locator(".controls :is(input, button)").all();
     for (const control of controls) {

@@ -40,10 +40,13 @@ export class OpenPanels {
       const { opens, closes = "" } = button.dataset;
       const [panel] = parsePanels(opens ?? closes);
       if (panel === undefined) continue;
-      button.addEventListener("click", () => {
+      button.addEventListener("click", ({ detail }) => {
         // The button of a panel that is behind another tab shows that panel.
         const isBehind = document.documentElement.matches(`[data-behind~="${panel}"]`);
-        raise(button, { kind: "panel", panel, close: this.#open.includes(panel) && !isBehind });
+        const close = this.#open.includes(panel) && !isBehind;
+        // The controls are many presses of Tab before this button, so the keyboard's focus moves to them.
+        if (opens === "settings" && !close && detail === 0) return raise(button, { kind: "settings", tab: "timing" });
+        raise(button, { kind: "panel", panel, close });
         const own = document.querySelector<HTMLElement>(`[data-opens="${panel}"]`);
         if (own) shownAs(own).focus();
         // In a low window, the panels are below the fold.

@@ -116,8 +116,17 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     (since(0, "ruleSet", { rule }).at(-1)?.reason ?? (run.start.broken.includes(rule ?? "") && "broken")) === "broken";
   const isViolated = (): boolean =>
     since(0, "violation", { seq: claim.violation?.seq, property: claim.violation?.property }).length > 0;
+  const latencyRange = (): readonly number[] => {
+    const event = since(0, "network").at(-1);
+    const own = event?.links?.find(({ from, to }) => from === event.from && to === event.to);
+    const { latency = 0, jitter = 0 } = { ...event, ...own };
+    return [latency, latency + jitter];
+  };
   const sets = (): unknown =>
-    claim.changes?.every(([name, value]) => String(Reflect.get(now.action ?? {}, name)) === String(value));
+    claim.changes?.every(
+      ([name, value]) =>
+        String(name === "latency" ? latencyRange() : Reflect.get(now.action ?? {}, name)) === String(value),
+    );
   const holdersAre = (): boolean => isOpen() && writes(({ Holders }) => String(Holders) === String(claim.servers));
   const traffic = ({ client, serial }: Write, type: string) =>
     since(0, "sent").filter(

@@ -145,14 +145,13 @@ function holes(claim: Claim, words: Translator): Args {
 }
 
 const shares = ["loss", "duplicate", "reorder"];
-const spans = ["latency", "jitter", "heartbeat"];
 
 function changeText([name, value]: Change, words: Translator): string {
   const { t, ms, number } = words;
   const label = settingName(name, words) + t("ui.colon");
   if (typeof value === "boolean") return label + t(value ? "ui.story.on" : "ui.story.off");
   if (typeof value !== "number") return label + [...new Set(value)].map(ms).join("–");
-  return label + (shares.includes(name) ? `${number(value * 100)}%` : spans.includes(name) ? ms(value) : number(value));
+  return label + (shares.includes(name) ? `${number(value * 100)}%` : name === "heartbeat" ? ms(value) : number(value));
 }
 
 /** A request as the buttons write it: "x = 2". Its spaces don't break. */

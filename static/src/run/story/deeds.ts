@@ -181,17 +181,19 @@ function settings(was: object = {}, is: object = {}, owner?: string): Claim<Deed
   return owner ? { kind: "settingsOf", servers: [owner], changes } : { kind: "settings", changes };
 }
 
+/** Settings shows the latency and the jitter as one range. */
+function ranged<T extends { latency: number; jitter: number }>({ jitter, ...rest }: T): object {
+  return { ...rest, latency: [rest.latency, rest.latency + jitter] };
+}
+
 function networkChange(event: EventOf<"network">, before: State, after: State): Claim<Deed> {
   const { reason, groups = [], from, to } = event;
   if (reason === "healed") return { kind: "heal" };
-  if (reason === "changed") return settings(before.network, after.network);
+  if (reason === "changed") return settings(ranged(before.network), ranged(after.network));
   if (reason === "link") {
-    const [was, is] = [before, after].map(({ network, links }) => ({
-      ...network,
-      ...links.find((link) => link.from === from && link.to === to),
-      from,
-      to,
-    }));
+    const [was, is] = [before, after].map(({ network, links }) =>
+      ranged({ ...network, ...links.find((link) => link.from === from && link.to === to), from, to }),
+    );
     return settings(was, is, `${from} → ${to}`);
   }
   const [few = [], rest = [], ...more] = [...groups].sort((a, b) => a.length - b.length);

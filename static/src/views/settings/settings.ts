@@ -68,7 +68,6 @@ export class Settings extends View {
     super.draw(model);
     if (!isWanted) return;
     this.querySelector(".controls")?.scrollTo(0, 0);
-    // The button in the time bar keeps the focus, as those of the other panels do.
     this.querySelector<HTMLElement>('[aria-selected="true"], .controls :is(input, button)')?.focus();
   }
 
