@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { illegibleText } from "./support/legible";
 import type { Playground, Session } from "./support/playground";
 import { suite } from "./support/suite";
 
@@ -212,5 +213,29 @@ test("large text keeps the teacher's headline and main button in view", async ({
   ] as const) {
     await teacher.page.setViewportSize({ width, height });
     assert.deepEqual(await hidden(teacher.page, ".card h2", ".moves .main"), [], `${width}x${height}`);
+  }
+});
+
+test("with large text, long answers all fit, and a panel's controls don't overlap", async ({ program, visit }) => {
+  const session = await written(program, 2);
+  const { url } = await fetch(`${session.url}/class`, { method: "POST" });
+  const teacher = await visit(url, { viewport: { width: 1920, height: 1080 }, reducedMotion: "reduce" });
+  const { page } = teacher;
+  await teacher.button("ui.class.large").click();
+  await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--card-zoom"));
+  await page.locator("[data-opens=events]").click();
+  await page.locator("pg-events select").waitFor();
+  assert.deepEqual(await illegibleText(page, "pg-events .choose"), []);
+  await page.locator("[data-closes=events]").click();
+  const text = "S2 has crashed and S5 is copying x = 1. What happens to the write next?";
+  const options = [1, 2, 3, 4, 5].map((n) => `It waits until S${n} restarts and catches up`);
+  for (const command of [{ do: "ask", question: { kind: "text", text, options } }, { do: "close" }]) {
+    const headers = { "Content-Type": "application/json" };
+    await fetch(`${url}/do`, { method: "POST", headers, body: JSON.stringify(command) });
+    const list = await page.locator(command.do === "ask" ? ".poll .options" : ".poll-bars").elementHandle();
+    await page.waitForFunction((one) => {
+      const [end, row] = [one?.lastElementChild, document.querySelector(".poll .row")];
+      return end && row && end.getBoundingClientRect().bottom <= row.getBoundingClientRect().top;
+    }, list);
   }
 });

@@ -202,6 +202,11 @@ test("a question gets room for all of its answers, even if that turns a panel in
   assert.deepEqual([tabs(2), tabs(5)], [0, 2]);
 });
 
+test("with large text, a question gets the whole column, and the table stays large", () => {
+  const { name, zoom } = arrange({ ...laptop, height: 620, inspected: ["question"], answers: 4, isLargeText: true });
+  assert.deepEqual([name, zoom], ["stacked", 1.5]);
+});
+
 test("the style sheet learns whether a question and manual mode's choices are open", () => {
   const traitsOf = (...inspected: Situation["inspected"]) => {
     const { question, choices, tabs } = arrange({ ...laptop, inspected }).traits;

@@ -215,6 +215,8 @@ function isTableUnderRing(situation: Situation, room: Room): boolean {
   if (situation.table === undefined) return false;
   const leavesRing = (row: number): boolean => room.top - heightAt(situation, row, room.scale) >= ringSize.aboveTable;
   if (situation.width < tightWindow && leavesRing(rowHeight.clickable)) return true;
+  // On a projector, a question needs the whole column, and the table its large entries.
+  if (situation.isLargeText && situation.inspected.includes("question") && leavesRing(rowHeight.least)) return true;
   if (!room.hasInspector) return situation.panels.join() === "logs" && room.isLogCut && leavesRing(rowHeight.withTerms);
   // More panels become tabs. The table makes way only if not even one of them would fit under it.
   const lowest = inspectorNeeds(situation, 0, gap).height * (situation.isLargeText ? largeTextZoom : 1);

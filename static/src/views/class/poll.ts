@@ -14,6 +14,7 @@ import { View } from "../view";
 import { asked, outcome } from "./bar";
 import { hindranceOf, isPast, situationOf, waits } from "./election-question";
 import type { Hindrance } from "./election-question";
+import { fitPoll } from "./fit-poll";
 import { barRow, inReadersLanguage } from "./results";
 
 export class Poll extends View {
@@ -24,6 +25,7 @@ export class Poll extends View {
   #situation = "";
   /** Which question was brought in sight last. */
   #asked: number | undefined;
+  readonly #sizes = new ResizeObserver(() => this.#fit());
 
   protected override inputs(model: Model): readonly unknown[] {
     const { room, words, control, course } = model;
@@ -51,10 +53,17 @@ export class Poll extends View {
     // The column may be scrolled down to the logs.
     if (asked !== undefined && asked !== this.#asked) this.querySelector(".poll")?.scrollIntoView({ block: "nearest" });
     this.#asked = asked;
+    this.#sizes.disconnect();
+    for (const poll of this.querySelectorAll(".poll")) this.#sizes.observe(poll);
     const situation = waits(model.room) ? `${model.room?.question?.id} ${situationOf(model.state)}` : "";
     if (situation === this.#situation) return;
     this.#situation = situation;
     if (situation !== "") void this.#judge(situation, model);
+  }
+
+  #fit(): void {
+    // Resizing what is observed from inside its observer would be reported as a loop.
+    requestAnimationFrame(() => this.querySelectorAll<HTMLElement>(".poll").forEach(fitPoll));
   }
 
   async #judge(situation: string, model: Model): Promise<void> {
