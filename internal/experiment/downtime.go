@@ -71,6 +71,15 @@ func downtimeFindings(r *Result) []Phrase {
 		cause,
 		phrase("downtime.result.paxos", "median", ofPaxos.Percentile(50), "worst", ofPaxos.Percentile(100)),
 	}
+	// With slow disks, a run can reach the limit although it has had leaders.
+	leaderless := func(g Group) bool { return g.Runs > 0 && g.Censored == g.Runs && r.Request.number("sync") == 0 }
+	limit := millis(toMillis(electionLimit))
+	if leaderless(ofRaft) {
+		found[0] = phrase("downtime.result.none", "low", low, "high", low+spread, "limit", limit, "runs", ofRaft.Runs)
+	}
+	if leaderless(ofPaxos) {
+		found[2] = phrase("downtime.result.paxos.none", "limit", limit, "runs", ofPaxos.Runs)
+	}
 	if ofRaft.Runs > 0 && ofPaxos.Runs > 0 {
 		found = append(found, phrase("downtime.result.paxos."+compare(ofPaxos, ofRaft), "runs", ofPaxos.Runs))
 	}

@@ -61,7 +61,8 @@ func TestCompareRarelyReportsNoise(t *testing.T) {
 func TestSentencesFollowTheResult(t *testing.T) {
 	for text, want := range map[string]string{
 		"downtime?runs=60":                                       "downtime.result.vote downtime.result.paxos.unclear",
-		"downtime?runs=20&spread=5":                              "downtime.result.paxos.lower",
+		"downtime?runs=4&spread=0":                               "downtime.result.none",
+		"downtime?runs=20&spread=5":                              "downtime.result downtime.result.paxos downtime.result.paxos.lower",
 		"downtime?runs=10&sync=400&series=raft":                  "downtime.result.slow downtime.result.needless censored",
 		"commit-latency?runs=240":                                "commit-latency.result.size.unclear commit-latency.result.paxos.unclear",
 		"commit-latency?runs=8000&series=healthy":                "commit-latency.result.size.higher commit-latency.result.assumes",

@@ -146,6 +146,7 @@ test("a range opens on the ring, which names it and draws only its copies", asyn
   await openStep(page, 8, "unlocked cash at 40");
   const locked = await open("Range s–u");
   await locked.locator(".applied-value").getByText("50|60").first().waitFor();
+  await locked.getByRole("heading", { name: "The lock on savings is stored" }).waitFor();
   assert.doesNotMatch(await locked.locator(".card").innerText(), /You /);
   await locked.close();
 

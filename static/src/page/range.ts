@@ -46,7 +46,10 @@ export function withPlainBalances(words: Translator): Translator {
     ...words,
     t: (key, args) => plainBalances(words.t(key, args)),
     first: (keys, args) => {
-      const text = words.first(keys, args);
+      // A committed lock isn't a committed transfer, so a text about one lock has its own wording.
+      const lock = /^\w+: [^→]*→lock\((-?\d+),(-?\d+)\)@T\d+$/.exec(String(args["what"]));
+      const own = lock ? keys.map((key) => key.replace("ui.", "ui.rangeLock.")) : [];
+      const text = words.first([...own, ...keys], lock ? { ...args, old: lock[1], next: lock[2] } : args);
       return text && plainBalances(text);
     },
   };
