@@ -133,7 +133,7 @@ func (s *Server) addHostedHandlers() error {
 		Network: classes.Network{Listener: o.Listener, InContainer: o.Contained, Addresses: o.Addresses},
 	})
 	link := h.classes.BackLinks.For
-	h.errors.ClassLink, h.pages.ClassLink, h.lessons.ClassLink, h.embeds.ClassLink = link, link, link, link
+	h.errors.ClassLink, h.pages.ClassLink, h.lessons.ClassLink = link, link, link
 	h.errors.Mappers = append(h.errors.Mappers, classes.Problem, forward.Problem)
 	h.api.ClassMember = h.classes.IsMember
 	h.links.CanShareView = h.classes.Find.CanShareView

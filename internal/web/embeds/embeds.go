@@ -36,10 +36,9 @@ type Handlers struct {
 		LoadRecording(ctx context.Context, query url.Values) (story.Story, error)
 		Embed(http.ResponseWriter, *http.Request) error
 	}
-	Page      *sessions.Page
-	Links     moment.Links
-	Drawing   *drawing.Limiter
-	ClassLink httpx.ClassLink
+	Page    *sessions.Page
+	Links   moment.Links
+	Drawing *drawing.Limiter
 	// Experiment checks a link to an experiment, and returns the experiment's title and the link's settings.
 	Experiment func(p *i18n.Printer, name string, query url.Values) (title string, settings url.Values, err error)
 	// Classify returns the response that an error would get.
@@ -139,7 +138,6 @@ func (h *Handlers) Counterpart(w http.ResponseWriter, r *http.Request, s *sessio
 	if err != nil {
 		return err
 	}
-	d.Class = h.ClassLink.For(r, nil)
 	return h.Page.RenderCounterpart(w, r, s, d)
 }
 
