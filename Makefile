@@ -301,6 +301,10 @@ test-dev: build-dev ## run browser tests against the development build, which a 
 sweep-actions: setup build ## try every kind of action of free play while playing, paused, rewound and in manual mode; CI tries a sample
 	$(in-chromium) SWEEP=all scripts/node.sh test e2e actions
 
+.PHONY: sweep-screens
+sweep-screens: setup build ## look for covered text and hidden main buttons in every page, dialog and banner (PLACES=dialog); CI tries a sample
+	$(in-chromium) SWEEP=all scripts/node.sh test e2e legible
+
 .PHONY: sweep-share
 sweep-share: node-modules build ## open the links that Share gives for every lesson step and figure; CI tries a sample
 	$(in-chromium) SWEEP=all scripts/node.sh test e2e share-sweep

@@ -24,6 +24,19 @@ export async function illegibleText(frame: Page | Frame, within = "body"): Promi
   return frame.evaluate(findIllegible, within);
 }
 
+/** Reports the first main button inside `within` if it is outside the window or covered. */
+export function hiddenButton(frame: Page | Frame, within = "body"): Promise<readonly string[]> {
+  return frame.locator(within).evaluate((root) => {
+    const all = [...root.querySelectorAll(".press.main, .chip.primary")];
+    const main = all.find((one) => one.checkVisibility({ visibilityProperty: true }));
+    if (main === undefined) return [];
+    const { left, top, width, height } = main.getBoundingClientRect();
+    const hits = [top + 3, top + height - 3].map((y) => document.elementFromPoint(left + width / 2, y));
+    if (hits.every((hit) => (main.closest("a") ?? main).contains(hit))) return [];
+    return [`the main button "${main.textContent?.trim()}" is out of sight, at y = ${Math.round(top)}`];
+  });
+}
+
 /** Runs in the page. */
 function findIllegible(within: string): string[] {
   type Box = { readonly left: number; readonly top: number; readonly right: number; readonly bottom: number };
@@ -81,7 +94,8 @@ function findIllegible(within: string): string[] {
     if (boxed?.checkVisibility({ opacityProperty: true, visibilityProperty: true }) !== true) return false;
     // checkVisibility overlooks a hidden group in SVG.
     if (ancestry(element).some((one) => getComputedStyle(one).display === "none")) return false;
-    // Text for screen readers is in a box of one pixel.
+    // Text for screen readers is in a box of one pixel, or clipped away until it has the focus.
+    if (ancestry(element).some((one) => getComputedStyle(one).clipPath === "inset(50%)")) return false;
     return element.closest(".unseen, .skip, select, textarea") === null;
   }
 
@@ -97,6 +111,12 @@ function findIllegible(within: string): string[] {
       const { overflowX, overflowY, display, position } = getComputedStyle(outer);
       if (outer === document.body) break;
       const frame = outer.getBoundingClientRect();
+      if (outer.scrollHeight > outer.clientHeight + outer.scrollTop + 1 && outer.matches("dialog")) {
+        // What is under a dialog's sticky footer is as good as scrolled out.
+        const footer = outer.querySelector("form > footer");
+        const isOver = footer !== null && getComputedStyle(footer).position === "sticky" && !footer.contains(line.node);
+        if (isOver && box.bottom > footer.getBoundingClientRect().top) return false;
+      }
       const clips = display !== "contents" && (display !== "inline" || outer instanceof SVGSVGElement);
       if (clips && overflowX !== "visible" && frame.width <= 1 && frame.height <= 1) return false;
       const exceeded = [

@@ -1,0 +1,282 @@
+// Every page, dialog, panel and banner of the product, and how to get there. The pages are the routes in the manual,
+// which a Go test compares with the router. A new dialog or tab of Settings doesn't compile until it is listed here.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { panels } from "../../src/browser/panels";
+import type { Dialog, Intent, SettingsTab } from "../../src/commands/intent";
+import type { State } from "../../src/wire/protocol";
+import { type Playground, Session } from "./playground";
+import type { Visit } from "./visit";
+
+export type Place = {
+  readonly name: string;
+  /** A route, whose parameters `Samples` fills in. */
+  readonly route: string;
+  /** A route that the visitor has been to before. */
+  readonly after?: string;
+  readonly open?: (v: Visit) => Promise<unknown>;
+  /** Undoes `open`, so that the next place on the same route needs no new page. */
+  readonly close?: (v: Visit) => Promise<unknown>;
+  /** What is meant to cover the rest of the page. */
+  readonly within?: string;
+};
+
+/** These aren't pages, or only lead to one. */
+const notPages =
+  /^\/(api|code|counterexamples|static|oembed|healthz|readyz)\b|^\/ranges\/ring|\.\w+$|\/(stream|state|source|ways|link|scenario|images\/.*)$/;
+
+/** These need a course platform, replicas, the command line, a stored link, a student's own cluster or graded attempts. */
+const outOfReach = /^\/(embed\/lti|cluster|trace\/|m\/|open|class\/\{code\}\/s\/)|\/(attempts|review\/.*)$/;
+
+/** Routes that need a query, or a certain value. */
+const completed: Readonly<Record<string, string>> = {
+  "/search": "/search?find=etcd",
+  "/lessons/{name}/trace": "/lessons/{traced}/trace",
+  "/practice/print": "/practice/print?seed=1",
+};
+
+/** Pages whose main button comes after what the reader needs first: an essay, a plot or a long form. */
+export const buttonAtEnd =
+  /^\/(intro|practice\/teaching|assignments|(embed\/)?experiments\/.+|results\/.+\/(settings|class))$/;
+
+function routes(): readonly string[] {
+  const manual = ["http", "classes", "assignments", "multi-paxos"].map((name) =>
+    readFileSync(`../docs/reference/${name}.md`, "utf8"),
+  );
+  const all = [...manual.join().matchAll(/`GET (\/[^`?#]*)/g)].map(([, route = ""]) => route);
+  return [...new Set(all)].filter((route) => !notPages.test(route) && !outOfReach.test(route));
+}
+
+/** Creates what routes refer to, when a route first needs it. */
+export class Samples {
+  readonly #program: Playground;
+  readonly #known = new Map<string, Promise<string>>();
+
+  constructor(program: Playground) {
+    this.#program = program;
+  }
+
+  async url(route: string): Promise<URL> {
+    let path = route
+      .replace("/results/{key}", "{results}")
+      .replace("/a/{assignment}/{code}", "{work}")
+      .replace("/experiments/{name}", "/experiments/downtime");
+    // Tests change clusters, so each place gets its own.
+    if (/\{(id|view)\}/.test(path)) {
+      const { session, viewUrl } = await this.#program.still();
+      await session.act({ do: "seek", at: 600_000 });
+      await session.act({ do: "write", key: "x", value: "1" });
+      await session.act({ do: "seek", at: 800_000 });
+      path = path.replace("{id}", last(session.url)).replace("{view}", last(viewUrl));
+    }
+    for (const [hole, name = ""] of path.matchAll(/\{(\w+)\}/g)) path = path.replace(hole, await this.#get(name));
+    return new URL(path, this.#program.url);
+  }
+
+  #get(name: string): Promise<string> {
+    const make = this.#makers[name] ?? assert.fail(`Add a sample for {${name}} to places.ts.`);
+    const one = this.#known.get(name) ?? make();
+    this.#known.set(name, one);
+    return one;
+  }
+
+  async #post(path: string, body: object): Promise<Response> {
+    const sent = body instanceof URLSearchParams ? body : JSON.stringify(body);
+    const reply = await fetch(new URL(path, this.#program.url), { method: "POST", body: sent });
+    assert.ok(reply.ok, `POST ${path}: ${reply.status}`);
+    return reply;
+  }
+
+  async #find(route: string, pattern: RegExp): Promise<string> {
+    const text = await (await fetch(await this.url(route))).text();
+    return pattern.exec(text)?.[1] ?? assert.fail(`${route} has no ${pattern}`);
+  }
+
+  readonly #makers: Readonly<Record<string, () => Promise<string>>> = {
+    name: async () => "election",
+    lesson: async () => "election",
+    traced: async () => "find-the-bug",
+    kind: async () => "who-can-win",
+    run: async () => "1",
+    violated: async () => {
+      const session = new Session((await fetch(`${this.#program.url}/counterexamples/voteOncePerTerm`)).url);
+      await session.act({ do: "pause" });
+      await session.runTo("a violation", (state) => (state as unknown as State).violations[0]);
+      return last(session.url);
+    },
+    branched: async () => {
+      const session = new Session((await this.url("/s/{id}")).href);
+      await session.act({ do: "seek", at: 500_000 });
+      await session.act({ do: "crash", server: "S3" });
+      await session.act({ do: "seek", at: 900_000 });
+      return last(session.url);
+    },
+    class: async () => (await this.#post("/api/classes", { session: last((await this.url("/s/{id}")).href) })).text(),
+    key: async () => JSON.parse(await this.#get("class")).key,
+    code: async () => JSON.parse(await this.#get("class")).code,
+    results: async () =>
+      (await this.#post("/assignments", new URLSearchParams("title=Week 1&lesson=election&lesson=one-vote"))).url,
+    assignment: () => this.#find("{results}", /id="student-link"[^>]* value="[^"]*\/a\/([^"?]*)/),
+    work: async () =>
+      (await this.#post(`/a/${await this.#get("assignment")}`, new URLSearchParams("name=Ann&identifier=007"))).url,
+    student: () => this.#get("work").then(() => this.#find("{results}", /\/students\/([^"/?]+)/)),
+    learner: async () => {
+      const attempts = [{ kind: "who-can-win", level: 1, seed: 4, idea: "elections", right: true, at: 1 }];
+      return (await (await this.#post("/api/progress/practice", { practice: { attempts } })).json()).code;
+    },
+  };
+}
+
+function last(url: string): string {
+  return new URL(url).pathname.split("/").at(-1) ?? "";
+}
+
+function raise(intent: Intent): (v: Visit) => Promise<void> {
+  return async (v) => {
+    await v.loaded();
+    await v.page.evaluate(
+      (detail) => void document.dispatchEvent(new CustomEvent("pg-intent", { detail })),
+      intent as object,
+    );
+  };
+}
+
+function click(selector: string): (v: Visit) => Promise<void> {
+  return (v) => v.page.locator(`${selector}:visible`).first().click();
+}
+
+function steps(...all: readonly ((v: Visit) => Promise<unknown>)[]): (v: Visit) => Promise<void> {
+  return async (v) => {
+    for (const step of all) await step(v);
+  };
+}
+
+function shows(selector: string): (v: Visit) => Promise<void> {
+  return (v) => v.page.locator(`${selector}:visible`).first().waitFor();
+}
+
+const [cluster, teacher] = ["/s/{id}", "/teach/{key}"];
+
+const modal = { within: "dialog[open]", close: (v: Visit) => v.leave() };
+
+/** What each dialog is about. */
+const dialogs: Readonly<Record<Dialog, Partial<Extract<Intent, { kind: "dialog" }>>>> = {
+  client: {},
+  partition: {},
+  links: { server: "S1" },
+  rules: {},
+  rule: { rule: "logUpToDate" },
+  compare: {},
+  experiments: {},
+  failure: { rule: "logUpToDate" },
+  palette: {},
+  help: {},
+  why: { question: { ask: "leader" } },
+  repeat: {},
+  share: { tab: "story" },
+  embed: {},
+  "class-code": {},
+  "class-roster": {},
+  "class-ask": {},
+};
+
+const settings: Readonly<Record<SettingsTab, object>> = { timing: {}, options: {}, members: {} };
+
+const banners: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
+  "broken rule": steps(raise({ kind: "command", command: { do: "break", rule: "logUpToDate" } }), shows(".standing")),
+  "earlier moment": steps(raise({ kind: "look", at: 500_000 }), shows(".looking")),
+  "lost connection": async (v) => {
+    await v.page.routeWebSocket(`**${new URL(v.page.url()).pathname.replace("/embed", "")}/stream*`, (socket) =>
+      socket.close(),
+    );
+    await v.page.reload();
+    await shows("[data-testid=banner]")(v);
+  },
+};
+
+export const places: readonly Place[] = [
+  ...Object.entries(dialogs).map(([name, about]) => ({
+    name: `dialog ${name}`,
+    route: name.startsWith("class-") ? teacher : name === "compare" ? "/s/{branched}" : cluster,
+    open: raise({ ...about, kind: "dialog", dialog: name as Dialog }),
+    ...modal,
+  })),
+  ...(["link", "export"] as const).map((tab) => ({
+    name: `dialog share, ${tab}`,
+    route: cluster,
+    open: raise({ kind: "dialog", dialog: "share", tab }),
+    ...modal,
+  })),
+  {
+    name: "dialog client, workload",
+    route: cluster,
+    open: steps(raise({ kind: "dialog", dialog: "client" }), click("dialog .choice label:last-child")),
+    ...modal,
+  },
+  { name: "dialog ranges, client", route: "/ranges", open: click(".press.more"), ...modal },
+  { name: "dialog ranges, setup", route: "/ranges", open: click("[data-settings]"), ...modal },
+  {
+    name: "dialog ranges, share",
+    route: "/ranges",
+    open: click("button[aria-haspopup=dialog]:not([class])"),
+    ...modal,
+  },
+  {
+    name: "range on the ring",
+    route: "/ranges",
+    open: async (v) => {
+      const href = await v.page.locator('a[href*="/ranges/ring"]').first().getAttribute("href");
+      await v.page.goto(new URL(href ?? "", v.page.url()).href);
+      await v.connection("open");
+    },
+  },
+  { name: "site menu", route: cluster, open: (v) => v.siteMenu(), within: ".site-menu" },
+  ...panels.map((panel) => ({
+    name: `panel ${panel}`,
+    route: cluster,
+    open: raise({ kind: "panel", panel }),
+    close: raise({ kind: "panel", panel, close: true }),
+  })),
+  ...(Object.keys(settings) as SettingsTab[]).map((tab) => ({
+    name: `settings ${tab}`,
+    route: cluster,
+    open: raise({ kind: "settings", tab }),
+    close: raise({ kind: "panel", panel: "settings", close: true }),
+  })),
+  ...["/s", "/embed/s"].flatMap((prefix) => [
+    ...Object.entries(banners).map(([name, open]) => ({
+      name: `banner ${name} in ${prefix}`,
+      route: `${prefix}/{id}`,
+      open,
+    })),
+    {
+      name: `banner refusal in ${prefix}`,
+      route: `${prefix}/{id}`,
+      open: raise({ kind: "command", command: { do: "restart", server: "S1" } }),
+      within: "[data-testid=notice]",
+    },
+    { name: `banner violation in ${prefix}`, route: `${prefix}/{violated}`, open: shows(".violated") },
+    {
+      name: `banner violation's details in ${prefix}`,
+      route: `${prefix}/{violated}`,
+      open: click(".violated summary"),
+      within: ".violated .sheet",
+    },
+  ]),
+  ...[cluster, `${cluster}?panels=logs`, "/lessons/{name}", "/embed/v/{view}/beside"].map((route) => ({
+    name: `banner of a class in ${route}`,
+    route,
+    after: teacher,
+  })),
+  ...routes().map((route) => ({ name: route, route: completed[route] ?? route })),
+  ...[
+    "/lessons#outages",
+    "/lessons/{name}#text",
+    "/story?story=intro-crash",
+    "/embed?story=intro-write",
+    "/embed/{lesson}?begin=1",
+    "/practice/be-voter?level=1&seed=1",
+    "/no-such-page",
+  ].map((route) => ({ name: route, route })),
+];
