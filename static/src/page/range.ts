@@ -41,14 +41,19 @@ export function plainBalances(text: string): string {
   return text.replace(/lock\((-?\d+),(-?\d+)\)@T\d+/g, "$1|$2").replace(/(\d)@T\d+/g, "$1");
 }
 
+/** A committed lock isn't a committed transfer, so these texts have their own wording for a lock. */
+const aboutLock: Readonly<Record<string, string>> = {
+  "ui.headline.committed": "ui.rangeLock.headline.committed",
+  "ui.story.write": "ui.rangeLock.story.write",
+};
+
 export function withPlainBalances(words: Translator): Translator {
   return {
     ...words,
     t: (key, args) => plainBalances(words.t(key, args)),
     first: (keys, args) => {
-      // A committed lock isn't a committed transfer, so a text about one lock has its own wording.
       const lock = /^\w+: [^→]*→lock\((-?\d+),(-?\d+)\)@T\d+$/.exec(String(args["what"]));
-      const own = lock ? keys.map((key) => key.replace("ui.", "ui.rangeLock.")) : [];
+      const own = lock ? keys.flatMap((key) => aboutLock[key] ?? []) : [];
       const text = words.first([...own, ...keys], lock ? { ...args, old: lock[1], next: lock[2] } : args);
       return text && plainBalances(text);
     },
