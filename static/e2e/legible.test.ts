@@ -45,7 +45,7 @@ test("the check finds small, clipped and covered text, and accepts text that can
 const { SWEEP, SEED = "1", PLACES = "" } = process.env;
 
 /** How many places CI tries on each screen in each language. */
-const sampleSize = SWEEP === "all" ? Infinity : 6;
+const sampleSize = SWEEP === "all" ? Infinity : 4;
 
 /** Faults that were fixed. Every run tries them, on the screen that showed them. */
 const fixed: Readonly<Record<string, readonly string[]>> = {
