@@ -5,6 +5,8 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createContext, runInContext } from "node:vm";
 
+import { fewer } from "./short";
+
 const data = "../raft/export/testdata";
 
 test("ShiViz reads our log as its page reads a file", () => {
@@ -26,7 +28,7 @@ test("ShiViz reads our log as its page reads a file", () => {
 test("Mermaid draws each line of our diagrams, and says what people typed as they typed it", async () => {
   const page = createContext({ setTimeout });
   runInContext(readFileSync("node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js", "utf8"), page);
-  for (const name of ["sequence", "everything", "paxos"]) {
+  for (const name of fewer(["sequence", "everything", "paxos"], 3)) {
     const text = readFileSync(`${data}/${name}.mmd`, "utf8");
     Object.assign(page, { text });
     const drawn: unknown = await runInContext("mermaid.parse(text).then(() => mermaid.mermaidAPI.getDiagramFromText(text)).then(({ db }) => [[...db.getActors().keys()], db.getMessages().map(({ message }) => message)])", page);

@@ -6,6 +6,7 @@ import { mkdir } from "node:fs/promises";
 import { after } from "node:test";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import type { Panel } from "../../src/browser/panels";
+import { isShort } from "../../src/short";
 import { noViolationsAtTheEnd } from "./axe";
 import type { Lang } from "./catalogue";
 import { launch } from "./chromium";
@@ -120,7 +121,8 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         for (const { watch } of visits) {
           assert.deepEqual(watch.troubles, [], "nothing wrong happened on the page meanwhile");
         }
-        for (const opened of visits) {
+        // This takes a quarter of the smoke tests' time, and several of them call axe themselves.
+        for (const opened of isShort ? [] : visits) {
           await accessible(opened);
         }
         await Promise.all(visits.splice(0).map((opened) => opened.end()));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
-import { isShort } from "../short";
+import { fewer, isShort } from "../short";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { firstMisstep } from "./engine/causes/misstep";
@@ -242,7 +242,7 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
   ["notRestored", "onStart", classic("doesn't save its vote"), /`votedFor`/],
 ];
 
-for (const [code, handler, one, words] of causes) {
+for (const [code, handler, one, words] of fewer(causes, 6)) {
   test(`the cause ${code} is found in ${handler}, and the story marks its step`, () => {
     const { title, cause, texts, lines } = explain(one);
     assert.deepEqual([cause?.code, cause?.handler], [code, handler], `${title} ${texts}`);
@@ -263,7 +263,7 @@ const hints: Readonly<Record<string, Bug>> = {
   neverApplied: bug(7, "  while (", 'if (server.clusterSize !== 4 || server.id !== "S4") while ('),
 };
 
-for (const [name, one] of Object.entries(hints))
+for (const [name, one] of fewer(Object.entries(hints), 4))
   test(`the hint for ${name} appears`, () =>
     assert.equal(explain(one).texts.at(-1), english.first([`build.advice.${name}`], {})));
 

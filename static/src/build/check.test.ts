@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
-import { isShort } from "../short";
+import { fewer, isShort } from "../short";
 import { Program } from "./engine/program";
 import { phraseOf, playScenario, sizeOf } from "./engine/scenario";
 import { extrasOf, hasReached, scenariosOf, stages } from "./engine/stages";
@@ -10,7 +10,9 @@ import { World } from "./engine/world";
 import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "./fixtures";
 
 for (let stage = 1; stage <= stages.length; stage++) {
-  test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, () => {
+  test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, {
+    skip: isShort && stage > 5,
+  }, () => {
     assert.ok(verdictOf(ours(stage - 1), stage).problem);
     assert.ok(verdictOf("", stage).problem);
     assert.equal(verdictOf(ours(stage), stage).problem, undefined);
@@ -27,7 +29,7 @@ for (let stage = 1; stage <= stages.length; stage++) {
   });
 }
 
-for (const [name, source] of Object.entries(mistakes)) {
+for (const [name, source] of fewer(Object.entries(mistakes), 5)) {
   test(`a Raft that ${name} fails, and always in the same way`, () => {
     const verdict = verdictOf(source);
     assert.ok(verdict.problem);
@@ -85,7 +87,7 @@ test("a no-op doesn't need log repair before the stage that asks for it", () => 
   assert.equal(verdictOf(source, 5, 0.3).problem, undefined);
 });
 
-test("each safe departure from Figure 2 passes with its own warning", () => {
+test("each safe departure from Figure 2 passes with its own warning", { skip: isShort }, () => {
   const resets = (when: string): string =>
     edited("if (voteGranted)", `if (${when}) server.resetElectionTimer(); if (voteGranted)`);
   const departures: Record<string, string> = {
@@ -132,7 +134,7 @@ const variants = {
   "keeps its votes in a top-level variable": `let votes;${ours().replaceAll("server.votes", "votes")}`,
 };
 
-for (const [name, source] of Object.entries(variants)) {
+for (const [name, source] of fewer(Object.entries(variants), 8)) {
   test(`a Raft that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.3).problem, undefined));
 }
 
@@ -176,11 +178,11 @@ const slowLeaders = {
   ),
 };
 
-for (const [name, source] of Object.entries(slowLeaders)) {
+for (const [name, source] of fewer(Object.entries(slowLeaders), 8)) {
   test(`a slow leader that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.1).problem, undefined));
 }
 
-test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", () => {
+test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", { skip: isShort }, () => {
   assert.deepEqual(verdictOf(sendsAhead, 6, 0).pass?.warnings, ["slow"]);
   const circles = "+ 1, request.prevLogIndex > lastIndex(server) - 100 ? request.prevLogIndex : server.log.length);";
   assert.equal(verdictOf(edited(resend, circles), 6, 0).problem?.code, "neverRepaired");

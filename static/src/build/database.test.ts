@@ -3,6 +3,7 @@ import test from "node:test";
 
 import { isWrong } from "../run/answers";
 import { reduce } from "../run/reducer";
+import { isShort } from "../short";
 import { type Command, checkFrame, type Event } from "../wire/protocol";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -146,7 +147,7 @@ const variants = {
 };
 
 for (const [name, source] of Object.entries(variants)) {
-  test(`a database that ${name} passes`, () => {
+  test(`a database that ${name} passes`, { skip: isShort }, () => {
     for (const stage of [9, 10]) assert.equal(verdictOf(source, stage, 0.15).problem, undefined);
   });
 }

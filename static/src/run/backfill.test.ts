@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isShort } from "../short";
 import type { Event } from "../wire/protocol";
 import { backfill, eventsPerSlice, longestOwnRun } from "./backfill";
 import { server, state } from "./fixtures";
@@ -74,7 +75,7 @@ test("nothing is asked for if nothing is missing, or more than is kept", async (
   assert.equal(await backfill(new Past({ ...base, now: 9 }, longestOwnRun + 1), never, { isOwn: true }), false);
 });
 
-test("the owner of a run that is longer than a past gets its latest events and its whole story, once", async () => {
+test("the owner of a run that is longer than a past gets its latest events and its whole story, once", { skip: isShort }, async () => {
   const length = eventsKept + 1000;
   const long = Array.from({ length }, (_, i): Event => {
     const when = { seq: i + 1, at: i + 1, server: "S2" };

@@ -17,7 +17,7 @@ import { reduce } from "./reducer";
 
 type Run = { readonly seed: number; readonly start: State; readonly events: readonly Event[] };
 
-const { STORY_RUNS = isShort ? "8" : "24", STORY_SEED = "0" } = process.env;
+const { STORY_RUNS = isShort ? "3" : "24", STORY_SEED = "0" } = process.env;
 const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
 const runs: readonly Run[] = execFileSync("go", command, { encoding: "utf8", maxBuffer: Infinity })
   .trimEnd()

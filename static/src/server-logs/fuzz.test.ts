@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
+import { isShort } from "../short";
 import { Checker } from "../trace/report";
 import { inBothLanguages } from "../words/in-both-languages";
 import { folder, read, sample, stories } from "./samples";
@@ -41,7 +42,7 @@ function damage(text: string, below: (n: number) => number): string {
 }
 
 test("damaged logs give a complete report, or none", () => {
-  for (let seed = 1; seed <= 120; seed++) {
+  for (let seed = 1; seed <= (isShort ? 8 : 120); seed++) {
     const below = random(seed);
     const texts = (samples[seed % samples.length] ?? []).map((text) => damage(text, below));
     const account = read(...(below(3) === 0 ? [texts.join("\n")] : texts));

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { isShort } from "../short";
 import { sentencesOf } from "../views/server-logs/sentences";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -95,7 +96,7 @@ test("any line of etcd's Raft library names its server", () => {
   }
 });
 
-test("no excerpt of a real log gets a placeholder in its headline", () => {
+test("no excerpt of a real log gets a placeholder in its headline", { skip: isShort }, () => {
   let checked = 0;
   for (const name of Object.keys(stories)) {
     for (const lines of sample(name).map((log) => log.trim().split("\n"))) {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { isShort } from "../short";
 import { LogFile } from "./log-file";
 import { read, sample, stories, story } from "./samples";
 
@@ -28,7 +29,7 @@ test("a line that explains no leader change is counted", () => {
   }
 });
 
-test("every recognized line of the samples is quoted by a report about that line alone", () => {
+test("every recognized line of the samples is quoted by a report about that line alone", { skip: isShort }, () => {
   let tried = 0;
   for (const text of Object.keys(stories).flatMap(sample)) {
     const [file, lines] = [new LogFile(0), text.split("\n")];

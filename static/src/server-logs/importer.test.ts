@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
+import { isShort } from "../short";
 import { Reader } from "../trace/reader";
 import { Checker } from "../trace/report";
 import type { State } from "../wire/protocol";
@@ -126,7 +127,7 @@ for (const [name, expected] of Object.entries(stories)) {
     }
   });
 
-  test(`${name}: an excerpt gives the true cause or a vaguer one`, () => {
+  test(`${name}: an excerpt gives the true cause or a vaguer one`, { skip: isShort }, () => {
     const vague = ["timeout", "unknown", "silent", "noLeader", "alreadyLeader", "transfer", "likelyTransfer"];
     /** What another server sees, and the causes that really look like that. */
     const symptoms: Record<string, readonly string[]> = {

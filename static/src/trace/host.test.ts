@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { Store } from "../run/store";
+import { isShort } from "../short";
 import { checkFrame } from "../wire/protocol";
 import type { Command, Frame } from "../wire/protocol";
 import { en } from "../words/catalogue";
@@ -112,7 +113,7 @@ test("what has happened can't be changed", () => {
   assert.equal(page.do({ do: "crash", server: "S1" })?.kind, "refused");
 });
 
-test("of a long run the page gets a part, and any moment is the same from wherever one comes", () => {
+test("of a long run the page gets a part, and any moment is the same from wherever one comes", { skip: isShort }, () => {
   const page = new Page(long);
   page.host.open(long, 0);
   page.do({ do: "seek", at: long.end / 2 });

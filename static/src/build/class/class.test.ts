@@ -168,7 +168,7 @@ test("every file of a generated archive is in exactly one row", async () => {
     all.push(`${prefix}last.md`);
     return zipOf(files);
   };
-  for (let round = 0; round < 40; round++) {
+  for (let round = 0; round < (isShort ? 4 : 40); round++) {
     const all: string[] = [];
     const items = (await read(await generate("c.zip/", 0, all))) ?? [];
     const { students, files, unassigned } = rosterOf(items);

@@ -184,7 +184,7 @@ test("with any seed, every caption is true and no election is repeated", async (
     go.stdin.write(`${JSON.stringify(request)}\n`);
     return JSON.parse((await replies.next()).value);
   };
-  for (let [seed, tours] = [0, 0]; tours < (isShort ? 10 : 200); seed++) {
+  for (let [seed, tours] = [0, 0]; tours < (isShort ? 3 : 200); seed++) {
     const run = new Run(seed, ask);
     // A new cluster never gets a seed whose first election has two candidates: see session/opening.go.
     await run.rewind(350_000, 0);

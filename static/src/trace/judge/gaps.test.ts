@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { golden, runs as told } from "../../run/goldens";
+import { fewer, isShort } from "../../short";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { Lines } from "../parse/lines";
@@ -127,13 +128,13 @@ const runs = [
   ...told("restarts").map(({ events }, seed) => ({ name: `restarts ${seed}`, lines: linesOf(events) })),
 ];
 
-for (const [way, tell] of Object.entries(ways)) {
+for (const [way, tell] of fewer(Object.entries(ways), 12)) {
   test(`a correct run shows no mistake, told with: ${way}`, () => {
     for (const [seed, { name, lines }] of runs.entries()) assert.deepEqual(found(lines, tell, seed), [], name);
   });
 }
 
-test("what a trace leaves out is said, with the field to print", () => {
+test("what a trace leaves out is said, with the field to print", { skip: isShort }, () => {
   const gaps = (way: Way): readonly string[] => [...new Set(runs.flatMap(({ lines }, seed) => judged(lines, way, seed).flatMap(({ untold }) => untold)))];
   const unplaced: Way = (lines) => lines.map((line) => ("send" in line ? { ...line, send: { ...messageOf(line), prevLogTerm: undefined } } : line));
   const of = ["noTerms", "noStarts", "noPrevTerm", "someArrivals"];

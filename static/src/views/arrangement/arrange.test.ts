@@ -8,6 +8,7 @@ import { Random } from "../../build/engine/random";
 import { outline } from "../../commands/tour/script";
 import { server, state } from "../../run/fixtures";
 import { Past } from "../../run/past";
+import { isShort } from "../../short";
 import type { Entry } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -59,7 +60,7 @@ function tableIn({ boxes, zoom }: Arrangement, model: Model) {
 const random = new Random(1);
 const between = (least: number, most: number) => random.between(least, most + 1);
 
-const sweep = Array.from({ length: 3000 }, () => {
+const sweep = Array.from({ length: isShort ? 300 : 3000 }, () => {
   const open = panels.filter(() => between(0, 2) === 0);
   const model = cluster(between(1, 9), writes(between(0, between(0, 60))), open);
   const situation: Situation = {
@@ -156,7 +157,7 @@ test("the table has a row for every server, shows the newest entry, and uses its
 });
 
 test("on a laptop, panels open under the table, and move neither the card nor the ring", () => {
-  for (let n = 0; n < 500; n++) {
+  for (let n = 0; n < (isShort ? 50 : 500); n++) {
     const before = inWindow(
       between(1200, 2560),
       between(551, 1440),
@@ -281,7 +282,7 @@ test("the tour keeps one layout as its logs grow, and its entries are large at 1
       const { fit, style, widthAt, foldsTo } = tableIn(arrangement, model);
       return { arrangement, fit, style, foldsTo, widths: [1, 2, 3, 4, 5, 6].map(widthAt) };
     });
-  for (let n = 0; n < 100; n++) {
+  for (let n = 0; n < (isShort ? 10 : 100); n++) {
     const [first, ...later] = layouts(between(1024, 2560), between(480, 1440));
     assert.equal(first?.foldsTo, undefined);
     for (const one of later) assert.deepEqual(one, first);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import test from "node:test";
+import nodeTest from "node:test";
 
 import { allCards, type Deck } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";
@@ -43,9 +43,11 @@ type KnownStep = Omit<Step, "graded"> & {
 };
 type Run = { readonly name: string; readonly moments: readonly Subject[] };
 
-const known: { steps: readonly KnownStep[]; stories: Record<string, Recording> } = JSON.parse(
-  execFileSync("go", ["run", "../internal/testkit/knownruns"], { encoding: "utf8", maxBuffer: Infinity }),
-);
+// Playing every card is too slow for a short run, in which table.test.ts covers the layout.
+const test = isShort ? nodeTest.skip : nodeTest;
+const known: { steps: readonly KnownStep[]; stories: Record<string, Recording> } = isShort
+  ? { steps: [], stories: {} }
+  : JSON.parse(execFileSync("go", ["run", "../internal/testkit/knownruns"], { encoding: "utf8", maxBuffer: Infinity }));
 
 const raft = { en: translator(en, "en"), zh: translator(zh, "zh") };
 const paxos = { en: translator(inPaxos(en, enPaxos), "en"), zh: translator(inPaxos(zh, zhPaxos), "zh") };
@@ -141,8 +143,7 @@ const freePlay = runs
 function sweep(n: number): readonly Size[] {
   const widths = [312, 370, 500, 600, 800, 1200].map((width) => width + ((n * 37) % (width / 8)));
   const heights = [190, 270, 400, 640].map((height) => height + ((n * 53) % (height / 2.5)));
-  const sizes = widths.flatMap((width) => heights.map((height) => ({ width, height })));
-  return isShort ? sizes.filter((_, i) => (i + n) % 7 === 0) : sizes;
+  return widths.flatMap((width) => heights.map((height) => ({ width, height })));
 }
 
 function assertNone(faults: ReadonlyMap<string, string>): void {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { cutsBetween } from "../../run/fixtures";
+import { isShort } from "../../short";
 import { areas, outline } from "./areas";
 import type { Piece } from "./areas";
 import { stage } from "./geometry";
@@ -13,7 +14,7 @@ test("a cluster in one piece has no areas", () => {
   assert.deepEqual(areas(stage(names(1), [], { width: 480, height: 480 }), []), []);
 });
 
-for (let n = 2; n <= 9; n++) {
+for (let n = 2; n <= (isShort ? 6 : 9); n++) {
   test(`no area of ${n} servers touches a server that is not in it`, () => {
     for (const [width, height] of [[360, 440], [360, 320], [560, 500], [850, 660], [1150, 480]] as const) {
       const on = stage(names(n), [], { width, height });

@@ -4,6 +4,7 @@ import test from "node:test";
 import { golden, goldens } from "../../run/goldens";
 import { Past } from "../../run/past";
 import { chaptersOf, turnsOf } from "../../run/story/chapters";
+import { fewer } from "../../short";
 import { limits } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
 import { en, zh } from "../../words/catalogue";
@@ -37,7 +38,7 @@ const long = pasts.find((past) => rowsOf(draftOf(past)).length >= 4) ?? assert.f
 
 test("a chapter's caption is the card at its end, fits the limit, and doesn't blame the reader", () => {
   for (const words of [english, translator(zh, "zh-Hans")]) {
-    for (const past of pasts) {
+    for (const past of fewer(pasts, 5)) {
       const copy = past.copy();
       for (const { from, until } of rowsOf(draftOf(past))) {
         assert.ok(from <= until);
