@@ -107,6 +107,9 @@ func (u *user) count() (accepted, refused int) {
 // TestBadDays lets something go wrong while clusters are in use. Afterwards all of them can be used again. Then the server is killed. The
 // next one has each cluster as it was, its run replays to the same state, and no accepted command is missing.
 func TestBadDays(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs many commands for each kind of disk failure")
+	}
 	const users, most = 3, 1000
 	for name, day := range map[string]struct {
 		befall  func(t *testing.T, d *disk, m *Manager, s *Session)

@@ -78,6 +78,9 @@ func TestClustersAreSuspendedAndThenRefusedWhenMemoryIsShort(t *testing.T) {
 }
 
 func TestLargeClustersStopGrowingBeforeOrdinaryOnesAreRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("fills the memory with busy clusters")
+	}
 	inBubble(t, withMemory(24<<20), func(t *testing.T, m *Manager) {
 		all, viewers := fillMemory(t, m)
 		mustDo(t, all[0], `{"do":"workload","clients":9,"rate":200}`)

@@ -24,6 +24,9 @@ func pausedWithViewer(t *testing.T, m *Manager) (*Session, *Subscriber) {
 
 // This is a small version of make bench-aged. Eight hours at Auto are 20 minutes of cluster time.
 func TestClustersLastThroughADayOfClasses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays a day of classes")
+	}
 	const clusters = 2
 	atDefault := 256 << 20 / int64(LimitsFor(256<<20, 1).Sessions)
 	for name, each := range map[string]int64{"as in the sizing table": 1 << 20, "at the default limit of sessions": atDefault} {

@@ -42,6 +42,9 @@ func (withoutKeyframes) Keep(context.Context, string, journal.Token, journal.Pos
 }
 
 func TestEverybodyReturnsToAFullServerAfterARestart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("fills a server and replays every cluster")
+	}
 	for name, journals := range map[string]journal.Journal{"stopped": new(journal.Memory), "killed": withoutKeyframes{new(journal.Memory)}} {
 		t.Run(name, func(t *testing.T) {
 			limits := withMemory(5 << 20)

@@ -51,6 +51,9 @@ func (s *site) mustDo(id string, commands ...string) {
 
 //racelist:off
 func TestLongRunIsRefusedWholeAndServedInParts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("exports a long run in every format")
+	}
 	s := newDefaultSite(t)
 	made := s.create(`{"scenario":` + scenarioText(stormConfig, 1000) + `}`)
 	s.mustDo(made.ID, `{"do":"break","rule":"voteOncePerTerm"}`, `{"do":"timeout","server":"S1"}`, `{"do":"timeout","server":"S2"}`,

@@ -235,6 +235,9 @@ func TestCheapRoutesAreCheapForTheirLargestInput(t *testing.T) {
 }
 
 func TestTableOfManyClassesIsRefusedUnlessItIsShortened(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a table that exceeds the budget")
+	}
 	classes := register.InMemory(slog.New(slog.DiscardHandler))
 	s := newSite(t, session.DefaultLimits(), Options{Register: classes})
 	id := s.create("").ID

@@ -20,6 +20,9 @@ import (
 // A thousand viewers lose their connections at once, as when a proxy in front ends, and come back at once. Each gets what it missed, and
 // the clusters have gone on as if nothing had happened.
 func TestAThousandSocketsAreCut(t *testing.T) {
+	if testing.Short() {
+		t.Skip("opens a thousand connections")
+	}
 	const viewers, clusters = 1000, 20
 	synctest.Test(t, func(t *testing.T) {
 		log := slog.New(slog.DiscardHandler)

@@ -93,6 +93,9 @@ func TestAssignmentCountsOnlyItsStudentsOwnSessions(t *testing.T) {
 //
 //racelist:off
 func TestFollowingTheCardsEarnsEveryGoal(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every lesson")
+	}
 	s, library := courseSite(t)
 	for _, l := range library.All() {
 		for _, step := range l.Steps {

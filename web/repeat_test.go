@@ -87,6 +87,9 @@ func TestRepeatIsAboutTheMomentShown(t *testing.T) {
 }
 
 func TestLongRunIsRepeatedLessOften(t *testing.T) {
+	if testing.Short() {
+		t.Skip("repeats a long run")
+	}
 	s := newDefaultSite(t)
 	made := s.create(`{"scenario":` + scenarioText(`"servers":5`, 60_000_000) + `}`)
 	part := s.repeatPart(made.URL, "repeat")

@@ -67,6 +67,9 @@ func TestLaterReadersOfAStoryNeedNoSlot(t *testing.T) {
 }
 
 func TestEmbedOfAStoryBeyondTheBudgetSaysSo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("uses the whole budget of a request")
+	}
 	pileUp := `"servers":9,"config":{"electionTimeout":[1000,1000],"latency":3000000000}`
 	link, _ := linktext.Encode([]byte(`{"story":1,"from":59999000,"scenario":` + scenarioText(pileUp, 60_000_000) + `}`))
 	a := newDefaultSite(t).get("/embed?story=" + link)

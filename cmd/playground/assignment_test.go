@@ -26,10 +26,10 @@ import (
 // limits, and kills the real program halfway. Every exported grade must be the one that the student's own page shows, and the one
 // that their work has earned.
 func TestAssignmentSurvivesAKill(t *testing.T) {
-	students := 300
 	if testing.Short() {
-		students = 30
+		t.Skip("takes a whole class through five lessons")
 	}
+	students := 300
 	library, err := lesson.NewLibrary(nil, lesson.Options{}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)

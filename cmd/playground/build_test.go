@@ -111,6 +111,9 @@ func TestBuildCheckHasARowPerFileOrPerStudent(t *testing.T) {
 }
 
 func TestBuildCheckCountsTheBestOfDifferentFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("grades code that passes a stage")
+	}
 	const broken = "function onStart("
 	const ours = `function onElectionTimeout(server) {
 		server.role = "candidate"; server.currentTerm += 1; server.votedFor = server.id;

@@ -23,7 +23,9 @@ func TestExperimentListNamesEveryExperimentAndParameter(t *testing.T) {
 			if !strings.Contains(r.stdout, e.Name+" ") || !strings.Contains(r.stdout, "-"+p.Name+" ") {
 				t.Errorf("the list lacks %s -%s", e.Name, p.Name)
 			}
-			playground(t, nil, "experiment", e.Name, "-runs", "1", "-"+p.Name, p.Format(p.Max)).want(t, exitOK, "")
+			if !testing.Short() { // the largest values give the longest runs
+				playground(t, nil, "experiment", e.Name, "-runs", "1", "-"+p.Name, p.Format(p.Max)).want(t, exitOK, "")
+			}
 		}
 	}
 }
@@ -72,6 +74,9 @@ func TestExperimentRunOpensAsScenarioAndLink(t *testing.T) {
 }
 
 func TestExperimentWithRangesLinksToTheirPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays a run of many ranges to its time limit")
+	}
 	const stopped = "46" // a range stops in this run, so it lasts until the time limit
 	link := playground(t, nil, "experiment", "stopped-ranges", "-link", stopped, "-url", "https://example.org/raft")
 	if link.want(t, exitOK, ""); !strings.HasPrefix(link.stdout, "https://example.org/raft/ranges?at=2000000&run=1.") {
@@ -116,6 +121,9 @@ func TestInterruptedExperimentFails(t *testing.T) {
 
 // These are the longest runs that the sliders allow, and those with the most actions.
 func TestServerAcceptsTheCostliestExperimentRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays the costliest runs")
+	}
 	server, stop := served(t, nil, "-addr", "127.0.0.1:0")
 	defer stop()
 	for _, args := range []string{

@@ -17,6 +17,9 @@ import (
 // TestAProgramKilledUnderLoadLosesNoCommand kills the real program while clusters play before viewers and commands arrive. The next start
 // has every command that was acknowledged, and each run replays to the state that is shown.
 func TestAProgramKilledUnderLoadLosesNoCommand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("TestAKilledProgramComesBackWithEverySession kills an idle program")
+	}
 	const clusters, enough = 8, 200
 	dir := t.TempDir()
 	c := startChild(t, dir)

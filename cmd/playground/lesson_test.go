@@ -15,11 +15,10 @@ const lessonsForTests = "../../lesson/testdata/lessons"
 
 //racelist:off
 func TestBuiltInLessonsHaveNoWarnings(t *testing.T) {
-	args := []string{"lesson", "check"}
 	if testing.Short() {
-		args = append(args, "-moves", "0")
+		t.Skip("TestCheckBuiltInLessons in package lesson checks them without searching for moves")
 	}
-	r := playground(t, nil, args...)
+	r := playground(t, nil, "lesson", "check")
 	if r.want(t, exitOK, ""); strings.Contains(r.stdout, "warning") {
 		t.Error(r.stdout)
 	}

@@ -101,6 +101,9 @@ func TestTraceOfSeveralFiles(t *testing.T) {
 }
 
 func TestTraceReadsDirectoriesAndGzipFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("checks the logs of a whole cluster again")
+	}
 	t.Parallel()
 	folder := t.TempDir()
 	save := func(name string, data []byte) string {
@@ -148,6 +151,9 @@ func TestGzipTextHasALimit(t *testing.T) {
 }
 
 func TestOversizedGzipIsRefusedBeforeItsTextIsUsed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("decompresses 512 MB twice")
+	}
 	t.Parallel()
 	var member bytes.Buffer
 	w := gzip.NewWriter(&member)

@@ -109,6 +109,9 @@ func TestSlowDisksPunishShortTimeouts(t *testing.T) {
 }
 
 func TestFigure16MatchesThePaper(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for _, s := range result(t, "figure16-top?series=150-155,150-175,150-200,150-300&runs=1200").Series {
 		paper := published[s.Name][1]
 		wantNear(t, s.Name+": the median", s.Groups[0].Median, paper, paper/10)

@@ -10,6 +10,9 @@ import (
 
 // The two narrowest ranges take seconds to compute, but any change to the setup or the engine shows up in these as well.
 func TestReferenceQuotesCurrentFigure16Results(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	raw, err := os.ReadFile("../../docs/reference/experiments.md")
 	if err != nil {
 		t.Fatal(err)

@@ -166,6 +166,9 @@ func TestBudgetEndsARequestWithItsFinishedRuns(t *testing.T) {
 }
 
 func TestDefaultsFitIntoOneRequest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs every experiment in full")
+	}
 	for _, e := range All() {
 		r := request(t, e.Name)
 		if r.Runs%r.groups() != 0 {

@@ -312,6 +312,9 @@ func (r *trial) conditions() map[string]func(Line) bool {
 }
 
 func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	said, all := map[string]int{}, 0
 	for seed := range seeds(600) {
 		r := randomTrial(t, seed)

@@ -21,7 +21,7 @@ var firstSeed = flag.Uint64("first-seed", 0, "the seed of the first random run")
 
 func seeds(n int) func(func(uint64) bool) {
 	if testing.Short() {
-		n /= 4
+		n = min(n/4, 50)
 	}
 	return func(yield func(uint64) bool) {
 		for i := uint64(0); i < uint64(n) && yield(*firstSeed+i); i++ {

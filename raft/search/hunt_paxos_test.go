@@ -67,6 +67,9 @@ func TestPaxosRules(t *testing.T) {
 
 // TestCalmPaxos: the same random schedules do no harm while all rules are kept, or without the one of which no violation is known.
 func TestCalmPaxos(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches many runs")
+	}
 	var leaders, chosen, ahead int
 	for seed := uint64(1); seed <= *huntCalm; seed++ {
 		h := newPaxosHunter(seed, [][]paxos.Rule{nil, {paxos.RuleOwnBallots}}[seed%2])

@@ -170,6 +170,9 @@ func TestFinds(t *testing.T) {
 
 // TestCalm: the same random schedules find nothing while all rules are kept, and do get somewhere.
 func TestCalm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches many runs")
+	}
 	var steps, leaders, commits, installed, confs, reads int
 	for seed := uint64(1); seed <= *huntCalm; seed++ {
 		h := newHunter(seed, nil)

@@ -111,6 +111,9 @@ func TestRecordsAreDecodedUnchanged(t *testing.T) {
 //
 //racelist:off
 func TestARestartWithALongLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("stores thousands of entries")
+	}
 	chance := random.Source(1)
 	values := make([]string, 5000)
 	for i := range values {

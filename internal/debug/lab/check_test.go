@@ -149,6 +149,9 @@ func TestCheckFallsBackToRealTime(t *testing.T) {
 
 // One lab has three faults, because each check needs a compilation.
 func TestCheckWithRenamedMakeBrokenElectionsAndALeak(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab and fills 1 GB")
+	}
 	files := timedLab(t).replace(t, "raft/ticker.go", "go rf.campaign()", "")
 	for name, text := range files {
 		files[name] = strings.ReplaceAll(text, " Make(", " NewServer(")
@@ -201,6 +204,9 @@ func TestFirstErrorSkipsDownloads(t *testing.T) {
 }
 
 func TestInterruptedCheckLeavesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab and plays the checklist")
+	}
 	l, leftovers := checkout(t, timedLab(t)), isolateTemp(t)
 	for _, stage := range []string{"Compiling", "Round 1"} {
 		ctx, cancel := context.WithCancel(t.Context())

@@ -92,6 +92,9 @@ func TestTraceOfEachLayout(t *testing.T) {
 }
 
 func TestTraceOfARearrangedLab(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab and checks its traces")
+	}
 	files := lab2021(t).
 		replace(t, "raft/persister.go", "SaveRaftState(", "Store(").
 		replace(t, "raft/raft.go", "rf.persister.SaveRaftState(state)", `if caller == "vote" {
@@ -154,6 +157,9 @@ func (cfg *config) checkOneLeader(i int) {
 
 // The grader replaces the course's files, so a student who forgets to remove the tracing must still compile.
 func TestPassesWithTheOriginalCourseFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab")
+	}
 	files := lab2023(t)
 	l := checkout(t, files)
 	must(t, l.Install)

@@ -114,6 +114,9 @@ func TestParseCode(t *testing.T) {
 
 //racelist:off
 func TestEveryLessonsSolutionGetsFullMarks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every lesson")
+	}
 	store := newStore()
 	s := visitor(t, store, "")
 	for _, l := range library().All() {

@@ -348,7 +348,7 @@ func (m *semester) checkNothingIsLost() {
 func TestNoGradeFallsUnconfirmedAndNoneIsLost(t *testing.T) {
 	count := *semesters
 	if testing.Short() {
-		count /= 6
+		count /= 20
 	}
 	importer := NewImporter(t)
 	for seed := range uint64(count) {

@@ -270,6 +270,9 @@ func TestEveryBugIsTranslated(t *testing.T) {
 }
 
 func TestTappingWithoutAPlanFails(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for level := 2; level <= practice.Levels; level++ {
 		all, right := sample(t, kindNamed("break-it-v3"), level)[:max(20, *exercises/30)], map[string]int{}
 		for _, e := range all {
@@ -294,6 +297,9 @@ func TestTappingWithoutAPlanFails(t *testing.T) {
 
 // A learner remembers a sequence by its servers and types of messages, and tries it on the next exercise with the same bug.
 func TestSequencesCannotBeMemorized(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	name := func(at puzzle.Progress, move string) string {
 		for _, m := range at.Messages {
 			if verb, ok := strings.CutSuffix(move, fmt.Sprint(" ", m.ID)); ok {

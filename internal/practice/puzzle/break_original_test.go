@@ -10,6 +10,9 @@ import (
 )
 
 func TestProofThatTheOriginalCodeStopsEverySolution(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays the solutions of many exercises")
+	}
 	for i, e := range breakIts(t, *exercises/4) {
 		s := sandboxOf(e)
 		for _, moves := range [][]string{movesOf(e), stray(t, e, 1+i%8)} {

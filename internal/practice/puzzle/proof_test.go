@@ -45,10 +45,14 @@ func prove(t *testing.T, e *practice.Exercise) {
 
 // The independent checker agrees with every answer, and every witness shows what it claims.
 func TestProof(t *testing.T) {
+	count := *exercises
+	if testing.Short() {
+		count = 2 * practice.Levels
+	}
 	for _, kind := range puzzle.Kinds() {
 		t.Run(kind.Name, func(t *testing.T) {
 			var most budget.Units
-			for n := 1; n <= *exercises; n++ {
+			for n := 1; n <= count; n++ {
 				ctx := budget.With(t.Context(), budget.Request)
 				e, err := bank.Generate(ctx, nth(kind, n), english)
 				if err != nil {
@@ -57,7 +61,7 @@ func TestProof(t *testing.T) {
 				most = max(most, budget.From(ctx).Spent())
 				prove(t, e)
 			}
-			t.Logf("%d exercises; the most expensive one used %.1f%% of a request's budget", *exercises, 100*float64(most)/float64(budget.Request))
+			t.Logf("%d exercises; the most expensive one used %.1f%% of a request's budget", count, 100*float64(most)/float64(budget.Request))
 		})
 	}
 }

@@ -215,6 +215,9 @@ func (l ledger) confirm(name string, steps ...string) {
 //
 //racelist:off
 func TestNoConfirmedGoalDisappearsSilently(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	seen := map[string]int{}
 	for seed := range uint64(*semesters) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {

@@ -44,6 +44,9 @@ func (s *scenario) maintain() {
 
 // A membership change or a preset's long timeouts let a replay move an outcome instead of avoiding it.
 func TestCausesDuringMaintenance(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches many runs")
+	}
 	var asked, replayed, recorded int
 	for seed := *firstSeed; seed < *firstSeed+*maintenanceRuns; seed++ {
 		var presets []systems.System

@@ -124,6 +124,9 @@ func TestFingerprintsIgnoreNames(t *testing.T) {
 }
 
 func TestNoChoiceIsNearlyAlwaysRight(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	answers := map[string]map[string]int{} // by question
 	for _, kind := range bank.Kinds() {
 		for n := uint64(0); n < 12**rounds && strings.HasPrefix(kind.Name, "be-") && kind.Family() != "be-restarted"; n++ {

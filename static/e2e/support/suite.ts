@@ -121,7 +121,7 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         for (const { watch } of visits) {
           assert.deepEqual(watch.troubles, [], "nothing wrong happened on the page meanwhile");
         }
-        // This takes a quarter of the smoke tests' time, and several of them call axe themselves.
+        // This takes a fifth of the smoke tests' time, and several of them call axe themselves.
         for (const opened of isShort ? [] : visits) {
           await accessible(opened);
         }

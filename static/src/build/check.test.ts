@@ -10,16 +10,15 @@ import { World } from "./engine/world";
 import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "./fixtures";
 
 for (let stage = 1; stage <= stages.length; stage++) {
-  test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, {
-    skip: isShort && stage > 5,
-  }, () => {
+  const skip = isShort && stage > 3;
+  test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, { skip }, () => {
     assert.ok(verdictOf(ours(stage - 1), stage).problem);
     assert.ok(verdictOf("", stage).problem);
     assert.equal(verdictOf(ours(stage), stage).problem, undefined);
     assert.equal(verdictOf(ours(stages.length), stage, 0.1).problem, undefined);
   });
 
-  test(`our code plays every scenario of stage ${stage} to its end`, () => {
+  test(`our code plays every scenario of stage ${stage} to its end`, { skip }, () => {
     for (const name of [...scenariosOf(stage), ...extrasOf(stage, "long"), ...extrasOf(stage, "warnings")]) {
       const world = new World(new Program(ours(stage)), sizeOf(name), 0);
       world.clients.readsAnywhere = hasReached(stage, "reads");
@@ -29,7 +28,7 @@ for (let stage = 1; stage <= stages.length; stage++) {
   });
 }
 
-for (const [name, source] of fewer(Object.entries(mistakes), 5)) {
+for (const [name, source] of fewer(Object.entries(mistakes), 12)) {
   test(`a Raft that ${name} fails, and always in the same way`, () => {
     const verdict = verdictOf(source);
     assert.ok(verdict.problem);
@@ -178,8 +177,10 @@ const slowLeaders = {
   ),
 };
 
-for (const [name, source] of fewer(Object.entries(slowLeaders), 8)) {
-  test(`a slow leader that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.1).problem, undefined));
+for (const [name, source] of Object.entries(slowLeaders)) {
+  test(`a slow leader that ${name} passes`, { skip: isShort }, () =>
+    assert.equal(verdictOf(source, 8, 0.1).problem, undefined),
+  );
 }
 
 test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", { skip: isShort }, () => {
