@@ -49,9 +49,6 @@ func TestARunningClassIsBackedUpAndRestoredElsewhere(t *testing.T) {
 }
 
 func TestADamagedRecordIsReportedAsPermanentAndARestoreRepairsIt(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts the program several times")
-	}
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
 	c := startChild(t, dir)
 	defer func() { c.kill() }()

@@ -50,9 +50,6 @@ func TestKilledAtEveryStep(t *testing.T) {
 
 // TestPowerCutAtEveryStep: unsynced files are lost, or their names exist with empty or truncated content.
 func TestPowerCutAtEveryStep(t *testing.T) {
-	if testing.Short() {
-		t.Skip("TestKilledAtEveryStep tries the same steps")
-	}
 	all := steps(t)
 	for _, names := range []bool{false, true} {
 		for at := range all + 1 {
@@ -69,9 +66,6 @@ func TestPowerCutAtEveryStep(t *testing.T) {
 // TestAFaultAtEveryStep: the disk is full for one or several steps, so that undoing a write may fail, too. The process
 // continues, and its retries succeed exactly once.
 func TestAFaultAtEveryStep(t *testing.T) {
-	if testing.Short() {
-		t.Skip("TestKilledAtEveryStep tries the same steps")
-	}
 	all := steps(t)
 	for _, long := range []int{1, 3} {
 		for at := range all {

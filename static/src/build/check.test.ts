@@ -183,7 +183,9 @@ for (const [name, source] of Object.entries(slowLeaders)) {
   );
 }
 
-test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", { skip: isShort }, () => {
+test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", {
+  skip: isShort,
+}, () => {
   assert.deepEqual(verdictOf(sendsAhead, 6, 0).pass?.warnings, ["slow"]);
   const circles = "+ 1, request.prevLogIndex > lastIndex(server) - 100 ? request.prevLogIndex : server.log.length);";
   assert.equal(verdictOf(edited(resend, circles), 6, 0).problem?.code, "neverRepaired");

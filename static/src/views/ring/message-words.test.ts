@@ -94,7 +94,9 @@ function letters([{ at, front }, { text, x }]: readonly [Stack, Word]) {
   return boxAround({ x, y: at.y }, pillWidth(lookOf(glyphOf(front), text)) - 4, 21);
 }
 
-test("moving words never cover each other, stay inside the picture, and don't come back once they are gone", { skip: isShort }, () => {
+test("moving words never cover each other, stay inside the picture, and don't come back once they are gone", {
+  skip: isShort,
+}, () => {
   let worded = 0;
   for (const [frames, screen] of runs.flatMap((frames) => screens.map((screen) => [frames, screen] as const))) {
     const [chooser, shown, gone] = [new MessageWords(), new Set<number>(), new Set<number>()];
@@ -118,7 +120,9 @@ test("moving words never cover each other, stay inside the picture, and don't co
 });
 
 test("a still word covers no server or tally, and is left out only for those or for a word that matters as much", () => {
-  for (const [frames, screen] of fewer(runs, 4).flatMap((frames) => screens.map((screen) => [frames, screen] as const))) {
+  for (const [frames, screen] of fewer(runs, 4).flatMap((frames) =>
+    screens.map((screen) => [frames, screen] as const),
+  )) {
     for (const { on, stacks, model } of pictures(
       frames.filter((_, i) => i % 5 === 0),
       screen,
