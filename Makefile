@@ -48,7 +48,7 @@ dev: build-dev static/.tests/templ ## serve on http://localhost:8080, and reload
 	@PORT="$(PORT)" ARGS="$(ARGS)" exec scripts/dev.sh
 
 .PHONY: test
-test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and one Chromium test per feature
+test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and the browser smoke tests
 	@scripts/need-tools.sh chromium
 	@$(side-by-side) node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
@@ -283,7 +283,7 @@ test-browser: setup build build-race ## test the page in Chromium, Firefox and W
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
 .PHONY: test-smoke test-browser-rest
-test-smoke: node-modules build ## one Chromium test per feature: those with @smoke in their name
+test-smoke: node-modules build ## quick Chromium tests of the features: those with @smoke in their name
 	$(call step,browser smoke tests)
 	$(in-chromium) SMOKE=only scripts/node.sh test e2e
 

@@ -24,7 +24,7 @@ const press = (page: Page, key: string, lang?: Lang) =>
 
 const inHandler = (body: string) => `function onElectionTimeout(server) {\n${body}\n}`;
 
-test("a learner passes a stage, inspects a failure, and acts on their cluster @smoke", async ({ program, visit }) => {
+test("a learner passes a stage, inspects a failure, and acts on their cluster", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons`, still);
   await page.getByRole("link", { name: words("build.title") }).click();
   assert.match(await verdict(page), /didn't become a candidate/);
@@ -256,7 +256,7 @@ test("new files replace a class's results only if the teacher agrees or has them
   await graded(/flo\.js/);
 });
 
-test("a notice about a run ends with the code that it was about", async ({ program, visit }) => {
+test("a notice about a run ends with the code that it was about @smoke", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/build`, still);
   await verdict(page);
   await page.getByRole("button", { name: "Step to the next event" }).click();

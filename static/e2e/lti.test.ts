@@ -61,7 +61,7 @@ async function takeAssignment(stage: Stage, platform: LtiPlatform): Promise<void
   assert.equal(platform.grade, 100);
 }
 
-test("a teacher adds an activity, a student does it without third-party cookies, and the grade arrives @smoke", async (stage) => {
+test("a teacher adds an activity, a student does it without third-party cookies, and the grade arrives", async (stage) => {
   const [platform, folder] = await Promise.all([LtiPlatform.start(), mkdtemp(join(tmpdir(), "lti-"))]);
   let program: Playground | undefined;
   try {

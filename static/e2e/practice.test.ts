@@ -42,7 +42,7 @@ async function numberSeeds(page: Page): Promise<void> {
   });
 }
 
-test("a wrong answer gets its reason, a run that proves it, and a review on the next day @smoke", async ({
+test("a wrong answer gets its reason, a run that proves it, and a review on the next day", async ({
   program,
   visit,
 }) => {
@@ -191,7 +191,10 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
   await page.locator(".story").waitFor({ state: "detached" });
 });
 
-test("a phone shows the goal with five servers, and plays a solution from the start", async ({ program, visit }) => {
+test("a phone shows the goal with five servers, and plays a solution from the start @smoke", async ({
+  program,
+  visit,
+}) => {
   const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=28&version=2`, phone);
   await page.locator('.server[data-server="S5"]').waitFor();
   await button(page, "Hint").tap();

@@ -52,9 +52,7 @@ async function drag(v: Visit, name: string, fromStop: number, toStop: number): P
   await v.page.mouse.up();
 }
 
-test("a slow network unseats the leader, a longer timeout elects one, and a new server catches up @smoke", async ({
-  led,
-}) => {
+test("a slow network unseats the leader, a longer timeout elects one, and a new server catches up", async ({ led }) => {
   const v = await led({ viewport: { width: 1280, height: 720 } });
   const { term } = await v.leader();
   await v.open("settings");
@@ -156,7 +154,7 @@ test("a refused value says why, and its control goes back", async ({ still }) =>
   assert.equal(await handles(viewer, "latency").first().inputValue(), "10");
 });
 
-test("one server gets its own settings, and gives them up", async ({ still }) => {
+test("one server gets its own settings, and gives them up @smoke", async ({ still }) => {
   const v = await still();
   await v.choose("S2", "ui.menu.options");
   await toggle(v, "preVote").click();

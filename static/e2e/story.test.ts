@@ -32,7 +32,7 @@ async function frameIn(page: Page | Frame, index = 0): Promise<Frame> {
   return (await (await element.elementHandle())?.contentFrame()) ?? assert.fail("no frame");
 }
 
-test("a lecturer goes through a run with a remote, and later lines stay on the card", async (stage) => {
+test("a lecturer goes through a run with a remote, and later lines stay on the card @smoke", async (stage) => {
   const { page } = await prepared(stage);
   const restsAt = (at: number) => page.locator(`html:not([data-looking]) [data-now="${at}"]`).waitFor();
   await page.locator("pg-chapters i").nth(1).click();
@@ -51,7 +51,7 @@ test("a lecturer goes through a run with a remote, and later lines stay on the c
   await page.locator('pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
 });
 
-test("an author shares a rewound run, a reader takes it over, and the author edits it again @smoke", async (stage) => {
+test("an author shares a rewound run, a reader takes it over, and the author edits it again", async (stage) => {
   const v = await prepared(stage);
   await v.act({ do: "seek", at: 450_000 });
   await v.page.reload();
