@@ -46,6 +46,14 @@ test("two branches stand side by side from where they part, and what differs is 
   assert.deepEqual(await v.dialog.locator("select").evaluateAll((all) => all.map((one) => (one as HTMLSelectElement).value)), ["2", "1"]);
 });
 
+test("with one branch, the dialog says how to start another", async ({ still }) => {
+  const v = await still();
+  await v.page.evaluate(() =>
+    document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "dialog", dialog: "compare" } })),
+  );
+  await v.dialog.getByText(words("ui.compare.single")).waitFor();
+});
+
 test("axe finds nothing in a comparison, and on a phone one stands below the other", async ({ still }) => {
   const { v } = await parted(still, { reducedMotion: "reduce", viewport: { width: 390, height: 844 } }, { lang: "zh" });
   await v.openTravel();

@@ -47,15 +47,15 @@ function ruleMove({ broken, violations }: State, { t }: Translator): Move | unde
   return { label: t("ui.next.fail"), ...way };
 }
 
-/** The steps that the server tested together, or else its first alternative, or else what ends the causes. */
-function repairsIn({ claims, causes = [] }: Answer): readonly Repair[] {
+/** The steps that the server tested together, or else its first alternative. */
+function repairsIn({ claims }: Answer): readonly Repair[] {
   // A stale read repairs nothing, and needs a warning that a button has no room for.
   const offers = claims.filter(({ kind, code, remedies }) => kind !== "future" && code !== "readStale" && remedies);
   const steps = offers.filter(({ obstacle }) => obstacle);
-  const sources = [steps, offers.slice(0, 1), causes].find(({ length }) => length > 0) ?? [];
+  const sources = steps.length > 0 ? steps : offers.slice(0, 1);
   return sources.flatMap((source) => {
     const { remedies = [], deeds = [] } = source;
-    const needed = "take" in source ? remedies.slice(0, source.take) : remedies;
+    const needed = remedies.slice(0, source.take);
     return needed.map((command, i) => ({ command, label: deeds[i] ?? command.do }));
   });
 }

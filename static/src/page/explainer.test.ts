@@ -68,6 +68,11 @@ test("without an answer, the card keeps its own ending and move", async () => {
   assert.equal(asked.length, 1);
 });
 
+test("what merely ends a cause wasn't tested, so the card keeps its own move", async () => {
+  const { show } = page({ ...answer, claims: [], causes: [{ code: "down", remedies, deeds: ["Restart S3"] }] });
+  assert.match(await show(moment("crashed")), /\| Restart S2$/);
+});
+
 test("nothing is asked about ordinary behavior, by a viewer, or in passing", async () => {
   const { asked, explainer, show } = page(answer);
   await show({ ...moment("crashed"), control: false });

@@ -44,7 +44,7 @@ export class CompareDialog extends Dialog {
     const parent = all.find(({ id }) => id === current)?.parent;
     const other = all.find(({ id }) => id === parent) ?? all.filter(({ id }) => id !== current).at(-1);
     this.#picked = { a: Math.min(current, other?.id ?? current), b: Math.max(current, other?.id ?? current) };
-    void this.#load();
+    if (other !== undefined) void this.#load();
   }
 
   protected override content(model: Model): TemplateResult {
@@ -52,6 +52,7 @@ export class CompareDialog extends Dialog {
     const { t } = words;
     const found = this.#found;
     const branches = this.#branches(model).map(({ id }) => id);
+    if (this.#picked.a === this.#picked.b) return html`<p>${t("ui.compare.single")}</p>`;
     const pick = (one: Side, label: string): TemplateResult => this.pick(one, label, branches, this.#picked[one], (id) => this.#title(id), (id) => this.#pick(one, id));
     return html`
       <div class="fields">${pick("a", t("ui.compare.a"))}${pick("b", t("ui.compare.b"))}</div>
