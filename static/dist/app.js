@@ -1,1 +1,1 @@
-import{fd as r,ld as a,md as t}from"./chunk-BNKIKKRQ.js";await a();t(r());
+import{fd as r,ld as a,md as t}from"./chunk-LA5ROJHA.js";await a();t(r());
