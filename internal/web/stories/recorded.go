@@ -18,9 +18,9 @@ type recorded struct {
 	byAuthor bool
 }
 
-func (r *recorded) bytes() int {
-	size := len(r.gzipped)
-	for _, still := range slices.Concat(r.Chapters, r.Flipped) {
+func (rec *recorded) bytes() int {
+	size := len(rec.gzipped)
+	for _, still := range slices.Concat(rec.Chapters, rec.Flipped) {
 		size += len(still.Picture) + len(still.Caption)
 	}
 	return size
