@@ -8,12 +8,16 @@ import { changeOf, numbersOf, type Quantity, quantities, setting, valuesOf } fro
 import { commandsOf, type Intent } from "../src/commands/intent";
 import { allActions } from "../src/commands/menus/palette";
 import { changesCluster } from "../src/commands/obstacles";
-import type { State } from "../src/wire/protocol";
+import type { Deed, State } from "../src/wire/protocol";
+import { en } from "../src/words/catalogue";
+import { deedName } from "../src/words/deed-name";
+import { translator } from "../src/words/i18n";
 import { coveredServers } from "./support/covered";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
+const english = translator(en, "en");
 
 // A cluster has at most 200 branches, and each action leaves up to three, so the whole sweep is dealt out to several.
 const [parts, sampleSize] = process.env["SWEEP"] === "all" ? [3, Infinity] : [1, 5];
@@ -113,7 +117,10 @@ for (const { mode, enter, part } of runs) {
       await holds("nothing responds", async () => (await shown(v, kind)) !== before);
       await holds("the ring is covered", async () => (await coveredServers(v.page)).length === 0);
       const undo = v.page.getByTestId("undo");
-      const name = (intent.kind === "sequence" && intent.name) || "";
+      // Until the page has the whole click, Undo names only its last action.
+      const named = intent.kind === "sequence" ? intent.name : undefined;
+      const name =
+        sent > 1 ? (named ?? deedName({ ...commandsOf(intent).find(changesCluster), at: 0 } as Deed, english)) : "";
       await holds("Undo doesn't name it", async () => (await undo.getAttribute("title"))?.includes(name) === true);
       await undo.click();
       await holds("Undo doesn't return", async () => (await actions()) === count);
