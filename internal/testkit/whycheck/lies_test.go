@@ -69,7 +69,7 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 		{"one of two crashes", twoDown, commit, func(a *why.Answer) { a.Record.Faults[0].Servers = []raft.NodeID{2} }, "omits that S3 is down"},
 		{"a running server on record as down", twoDown, commit, func(a *why.Answer) { a.Record.Faults[0].Servers[0] = 1 }, "fault 0 (down) isn't as described"},
 		{"a slow write without the crash", slowWrite, slow, func(a *why.Answer) { a.Record.Faults = a.Record.Faults[1:] }, "omits that S2 is down"},
-		{"an untold partition", `{"at":500000,"do":"partition","groups":[["S1"],["S2"]]}`, why.Query{Question: why.Leader}, func(a *why.Answer) { a.Record = nil }, "omits the cut"},
+		{"an omitted partition", `{"at":500000,"do":"partition","groups":[["S1"],["S2"]]}`, why.Query{Question: why.Leader}, func(a *why.Answer) { a.Record = nil }, "omits the cut"},
 		{"one of two ends", twoEnds, why.Query{Question: why.Changes}, func(a *why.Answer) { a.Record.Ends = a.Record.Ends[:1] }, "omits how S2's leadership ended"},
 		{"advice for another question", twoDown, why.Query{Question: why.Leader}, func(a *why.Answer) { a.Question = why.Behind }, "doesn't ask for"},
 		{"a replay that hides a difference", slowWrite, slow, withoutDrift, "also differs in drift"},
