@@ -14,7 +14,7 @@ const run = (until: number, ...actions: object[]) => ({
 });
 const headline = (v: Visit, text: string) => v.page.locator("pg-narration h2", { hasText: text }).waitFor();
 
-test("a first visitor times out a server, writes and crashes it, without touching Play @smoke", async ({ visit }) => {
+test("a first visitor times out a server, writes and crashes it, without touching Play", async ({ visit }) => {
   const v = await visit(undefined, { viewport: { width: 1280, height: 720 } });
   await v.paused();
   await v.choose("S3", "ui.menu.timeout");

@@ -15,7 +15,7 @@ import { openStage, paste, verdict } from "./support/build";
 import { type Lang, words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
-const test = suite();
+const test = suite({ compiles: true });
 
 const still = { reducedMotion: "reduce", viewport: { width: 1440, height: 900 } } as const;
 

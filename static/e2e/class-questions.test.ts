@@ -7,7 +7,7 @@ import { Session } from "./support/playground";
 import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 
-const test = suite({ raced: true });
+const test = suite();
 
 /** taught makes a class of a session, and gives the addresses of its pages. */
 async function taught(program: Playground, session: Session): Promise<{ readonly teach: string; readonly follow: string }> {

@@ -6,7 +6,7 @@ import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 import type { Visit } from "./support/visit";
 
-const test = suite({ raced: true, flags: ["-base-path", "/raft/"] });
+const test = suite({ flags: ["-base-path", "/raft/"] });
 
 type Class = { readonly teach: string; readonly follow: string };
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { type Lang, words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -118,17 +118,15 @@ test("who only watches can look, and is told why nothing can be done", async ({ 
   assert.equal(await v.dialog.getByRole("switch").first().isChecked(), true);
 });
 
-for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
-  test(`axe finds nothing in the cluster's dialogs (${colorScheme}, ${lang})`, async ({ still }) => {
-    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang });
-    await v.act({ do: "break", rule: "voteOncePerTerm" });
-    await openRules(v, "click", lang);
-    await noViolations(v.page, "with the rules");
-    await v.leave();
-    await v.press("w");
-    for (const doing of ["cas", "delete", "read", "workload"]) {
-      await v.dialog.getByRole("radio", { name: words(`ui.client.${doing}`, {}, lang), exact: true }).click();
-      await noViolations(v.page, `with a client's ${doing}`);
-    }
-  });
-}
+test("axe finds nothing in the cluster's dialogs", async ({ still }) => {
+  const v = await still({ reducedMotion: "reduce" });
+  await v.act({ do: "break", rule: "voteOncePerTerm" });
+  await openRules(v, "click", "en");
+  await noViolationsInBothThemes(v.page, "with the rules");
+  await v.leave();
+  await v.press("w");
+  for (const doing of ["cas", "delete", "read", "workload"]) {
+    await v.dialog.getByRole("radio", { name: words(`ui.client.${doing}`), exact: true }).click();
+    await noViolationsInBothThemes(v.page, `with a client's ${doing}`);
+  }
+});

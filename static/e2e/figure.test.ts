@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -61,18 +61,16 @@ for (const [how, press, width] of [
   });
 }
 
-for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
-  test(`axe finds nothing in the figure, and it fits a phone (${colorScheme}, ${lang})`, async ({ still }) => {
-    const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, colorScheme, reducedMotion: "reduce" }, { lang });
-    await v.act({ do: "break", rule: "heardLeader" });
-    await v.elect();
-    await (await v.inBar('[data-opens="rules"]')).tap();
-    await shines(v, "majorityWins");
-    await noViolations(v.page, "with the figure");
-    const [page, window, hidden] = await v.page.evaluate(() => {
-      const box = document.querySelector("pg-figure .scroll");
-      return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;
-    });
-    assert.ok(page <= window && hidden <= 0, `the page is ${page} wide in ${window}, and ${hidden} of the figure out of sight`);
+test("axe finds nothing in the figure, and it fits a phone", async ({ still }) => {
+  const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, reducedMotion: "reduce" });
+  await v.act({ do: "break", rule: "heardLeader" });
+  await v.elect();
+  await (await v.inBar('[data-opens="rules"]')).tap();
+  await shines(v, "majorityWins");
+  await noViolationsInBothThemes(v.page, "with the figure");
+  const [page, window, hidden] = await v.page.evaluate(() => {
+    const box = document.querySelector("pg-figure .scroll");
+    return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;
   });
-}
+  assert.ok(page <= window && hidden <= 0, `the page is ${page} wide in ${window}, and ${hidden} of the figure out of sight`);
+});

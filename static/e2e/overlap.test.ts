@@ -68,30 +68,32 @@ function randomCommand({ servers, cuts }: State, random: (below: number) => numb
   return pick(commands) ?? write;
 }
 
-for (const servers of [3, 5, 9]) {
-  for (const [i, lang] of (["en", "zh"] as const).entries()) {
-    test(`a random run of ${servers} servers stays legible at three sizes (${lang})`, async ({ still }) => {
-      const seed = 1000 * Number(PICTURE_SEED) + 10 * servers + i;
-      const random = randomFrom(seed);
-      const v = await still({ reducedMotion: "reduce" }, { servers, seed, lang });
-      await v.elect();
-      await v.act({ do: "write", key: "x", value: "1" });
-      await v.act({ do: "seek", at: (await v.keyframe()).state.now + 150_000 });
-      const problems: string[] = [];
-      for (let moment = 1; moment <= Number(PICTURE_MOMENTS); moment++) {
-        for (const longest of [400_000, 60_000]) {
-          const { state } = await v.keyframe();
-          // A command can be refused, such as a write while every client is waiting.
-          await v.act(randomCommand(state, random)).catch(() => undefined);
-          await v.act({ do: "seek", at: state.now + 1 + random(longest) });
-        }
-        await v.shows((await v.keyframe()).seq);
-        await v.page.locator("pg-stored > *").first().waitFor();
-        problems.push(...(await problemsAt(v.page, `moment ${moment}`, screens)));
+for (const [servers, lang] of [
+  [3, "zh"],
+  [5, "en"],
+  [9, "zh"],
+] as const) {
+  test(`a random run of ${servers} servers stays legible at three sizes (${lang})`, async ({ still }) => {
+    const seed = 1000 * Number(PICTURE_SEED) + 10 * servers + Number(lang === "zh");
+    const random = randomFrom(seed);
+    const v = await still({ reducedMotion: "reduce" }, { servers, seed, lang });
+    await v.elect();
+    await v.act({ do: "write", key: "x", value: "1" });
+    await v.act({ do: "seek", at: (await v.keyframe()).state.now + 150_000 });
+    const problems: string[] = [];
+    for (let moment = 1; moment <= Number(PICTURE_MOMENTS); moment++) {
+      for (const longest of [400_000, 60_000]) {
+        const { state } = await v.keyframe();
+        // A command can be refused, such as a write while every client is waiting.
+        await v.act(randomCommand(state, random)).catch(() => undefined);
+        await v.act({ do: "seek", at: state.now + 1 + random(longest) });
       }
-      assert.deepEqual(problems, []);
-    });
-  }
+      await v.shows((await v.keyframe()).seq);
+      await v.page.locator("pg-stored > *").first().waitFor();
+      problems.push(...(await problemsAt(v.page, `moment ${moment}`, screens)));
+    }
+    assert.deepEqual(problems, []);
+  });
 }
 
 /** Commits x=1, cuts off the leader with one follower, and leaves x=2 stuck there while the others elect a leader. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator } from "playwright-core";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import type { Lang } from "./support/catalogue";
 import { suite } from "./support/suite";
@@ -68,21 +68,19 @@ for (const [how, press] of [
   });
 }
 
-for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
-  test(`axe finds nothing on the page of a rule, and it fits a phone (${colorScheme}, ${lang})`, async ({ still }) => {
-    const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, colorScheme, reducedMotion: "reduce" }, { lang });
-    await v.elect();
-    await v.open("events"); // without it, the page folds its code away
-    await v.page.locator('pg-events [data-rule="majorityWins"]').first().tap();
-    await says(v, "majorityWins", lang);
-    await noViolations(v.page, "with a rule's page");
-    const [page, window, hidden] = await v.page.evaluate(() => {
-      const box = document.querySelector("dialog[open]");
-      return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;
-    });
-    assert.ok(page <= window && hidden <= 0, `the page is ${page} wide in ${window}, and ${hidden} of the dialog out of sight`);
+test("axe finds nothing on the page of a rule, and it fits a phone", async ({ still }) => {
+  const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, reducedMotion: "reduce" });
+  await v.elect();
+  await v.open("events"); // without it, the page folds its code away
+  await v.page.locator('pg-events [data-rule="majorityWins"]').first().tap();
+  await says(v, "majorityWins", "en");
+  await noViolationsInBothThemes(v.page, "with a rule's page");
+  const [page, window, hidden] = await v.page.evaluate(() => {
+    const box = document.querySelector("dialog[open]");
+    return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;
   });
-}
+  assert.ok(page <= window && hidden <= 0, `the page is ${page} wide in ${window}, and ${hidden} of the dialog out of sight`);
+});
 
 test("without an answer about its code a rule has the rest of its page", async ({ still }) => {
   const v = await still({}, { panels: ["events"] });

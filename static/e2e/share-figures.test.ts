@@ -10,7 +10,7 @@ import { words } from "./support/catalogue";
 import { PATIENCE } from "./support/stream";
 import { type Stage, suite } from "./support/suite";
 
-const test = suite();
+const test = suite({ compiles: true });
 
 /** Opens the dialog for a run that has just elected its first leader. */
 async function shareDialog({ still }: Stage): Promise<Locator> {

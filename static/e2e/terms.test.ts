@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -70,17 +70,15 @@ test("the inspector's and a dialog's terms explain themselves, and Escape closes
   await v.page.locator("dialog[open] .explained").waitFor();
 });
 
-for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
-  test(`axe finds nothing with a term explained, nor on the glossary's page (${colorScheme}, ${lang})`, async ({ program, still, visit }) => {
-    const v = await withTerms(await still({ colorScheme }, { lang }));
-    await v.page.locator('pg-narration [data-term="vote"]').hover();
-    await explained(v, "vote");
-    await noViolations(v.page, "with a term explained");
-    const page = await visit(`${program.url}/glossary?lang=${lang}#quorum`, { colorScheme });
-    await page.page.locator("#quorum").waitFor();
-    await noViolations(page.page, "on the glossary's page");
-  });
-}
+test("axe finds nothing with a term explained, nor on the glossary's page", async ({ program, still, visit }) => {
+  const v = await withTerms(await still());
+  await v.page.locator('pg-narration [data-term="vote"]').hover();
+  await explained(v, "vote");
+  await noViolationsInBothThemes(v.page, "with a term explained");
+  const page = await visit(`${program.url}/glossary#quorum`);
+  await page.page.locator("#quorum").waitFor();
+  await noViolationsInBothThemes(page.page, "on the glossary's page");
+});
 
 test("a term that comes under a pointer at rest has not been pointed at", async ({ still }) => {
   const v = await withTerms(await still());

@@ -8,7 +8,7 @@ import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
-const test = suite();
+const test = suite({ compiles: true });
 
 async function open(page: Page, { text }: Lab): Promise<void> {
   const file = { name: "out.txt", mimeType: "text/plain", buffer: Buffer.from(text) };

@@ -11,7 +11,7 @@ import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
-const test = suite();
+const test = suite({ compiles: true });
 
 const broken = "../examples/testdata/goraft/voteTwice.ndjson";
 

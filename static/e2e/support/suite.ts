@@ -53,15 +53,17 @@ export type Setting = {
   readonly flags?: readonly string[];
   /** Whether the browser has to be a whole one: see launch. */
   readonly whole?: boolean;
+  /** Whether the page computes for seconds, which makes the optimizing compilers worth their cost. */
+  readonly compiles?: boolean;
   /** Whether several browsers meet in one cluster or class: then the program has the race detector, with which it takes five times as long. */
   readonly raced?: boolean;
 };
 
-/** The browsers that run, whole ones and others. */
-const browsers = new Map<boolean, Promise<Browser>>();
+/** The browsers that run, by their settings. */
+const browsers = new Map<string, Promise<Browser>>();
 
 /** Their contexts. */
-const visitors = new Map<boolean, Promise<Contexts>>();
+const visitors = new Map<string, Promise<Contexts>>();
 
 /** The programs that run, by their settings: a start costs as much as a test. */
 const programs = new Map<string, Promise<Playground>>();
@@ -73,8 +75,9 @@ after(async () => {
 });
 
 /** contextsOf launches a browser for the first tests that need one like it. */
-function contextsOf({ whole = false }: Setting): Promise<Contexts> {
-  return kept(visitors, whole, async () => new Contexts(await kept(browsers, whole, () => launch({ whole }))));
+function contextsOf({ whole = false, compiles = false }: Setting): Promise<Contexts> {
+  const key = JSON.stringify([whole, compiles]);
+  return kept(visitors, key, async () => new Contexts(await kept(browsers, key, () => launch({ whole, compiles }))));
 }
 
 /** programOf starts a program for the first tests that need one like it. */
