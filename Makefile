@@ -253,7 +253,9 @@ go-tests = export $(seldom-collected); $(with-integration) go run ./internal/too
 		if [[ $$args == -race* ]]; then $(with-cgo) $(with-integration) go test $(test-flags) $(race) $$args; else go test $(test-flags) $$args; fi </dev/null || failed=1; \
 	done; exit $$failed; }
 
+# The tests of the tools that check and build the program are left to test-all.
 .PHONY: test-quick
+test-quick: PKG = $$(go list ./... | grep -Ev '/internal/(tools|testkit)/|/generate$$')
 test-quick:
 	$(call step,Go tests)
 	$(seldom-collected) go test $(test-flags) -short $(PKG)

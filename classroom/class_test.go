@@ -51,6 +51,9 @@ func inClass(t *testing.T, followers int, test func(t *testing.T, c *Class, teac
 // Every student receives all events in order. Each batch is encoded only once: all students get the same bytes. Meanwhile
 // students disconnect, reconnect and send commands.
 func TestAThousandFollow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("serves a thousand students")
+	}
 	const followers = 1000
 	inClass(t, followers, func(t *testing.T, c *Class, teacher *Seat) {
 		var mu sync.Mutex

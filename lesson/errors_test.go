@@ -75,6 +75,9 @@ func mutations(text string, replacements []string, check func(mutated string)) {
 }
 
 func TestLessonFileErrorsNeverShowParserInternals(t *testing.T) {
+	if testing.Short() {
+		t.Skip("parses thousands of damaged files")
+	}
 	wrong := []string{"", "x", "-1", ".nan", "~", "[", "[a]", "{", "{1: 2}", `"`, `"\q"`, "!a", "*a", "&", "@", "|", ": ", "\n", "\t", "\x01"}
 	mutations(validYAML, wrong, func(text string) {
 		if problems := problemsIn(text); internals.MatchString(problems) {

@@ -188,6 +188,9 @@ func explore(b bounds, most int) (worlds int, agree, complete bool) {
 
 // TestExplore finds no way in which two values are chosen for a slot, and finds one without each of some rules.
 func TestExplore(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches exhaustively")
+	}
 	b := bounds{proposers: 2, rounds: 1, commands: 2, slots: 1, restarts: 1}
 	if worlds, agree, complete := explore(b, 1_000_000); !agree || !complete {
 		t.Errorf("%d worlds; they agree: %v; all within the bounds: %v", worlds, agree, complete)

@@ -154,6 +154,9 @@ func (f *farm) change(n *Node) {
 
 // Whatever the disks and the network do, there is one leader a term, and all servers apply the same entries.
 func TestServersAgreeOnSlowDisks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	applied := 0
 	for seed := range uint64(150) {
 		f := newFarm(t, seed)

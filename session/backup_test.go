@@ -14,6 +14,9 @@ import (
 
 // A restored backup has old file times. Its clusters must survive the start, and their expiry is counted anew.
 func TestARestoredBackupSurvivesTheStart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("simulates days of expiry checks")
+	}
 	dir := t.TempDir()
 	serve := func(test func(*testing.T, *Manager)) {
 		files, err := journal.OpenFiles(dir, slog.New(slog.DiscardHandler))

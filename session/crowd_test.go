@@ -77,6 +77,7 @@ func TestClustersAreSuspendedAndThenRefusedWhenMemoryIsShort(t *testing.T) {
 	})
 }
 
+//racelist:off
 func TestLargeClustersStopGrowingBeforeOrdinaryOnesAreRefused(t *testing.T) {
 	if testing.Short() {
 		t.Skip("fills the memory with busy clusters")

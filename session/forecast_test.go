@@ -57,6 +57,9 @@ func (v *foretold) check(t *testing.T, s *Session, when string) {
 }
 
 func TestForecastsComeTrue(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays for minutes")
+	}
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, Request{Visit: true, Pace: true})
 		v := watchAhead(t, s, Position{})

@@ -70,6 +70,9 @@ func moment(t *testing.T, s *Session) string {
 // TestSessionsSurviveAKill runs random commands in a session. At random moments another server resumes it from
 // the journal, as after a kill. It must be at the same moment, on the same branch, with the same past, and paused.
 func TestSessionsSurviveAKill(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for seed := range uint64(6) {
 		var j journal.Memory
 		inBubbleWithJournal(t, &j, unthrottled(), func(t *testing.T, m *Manager) {

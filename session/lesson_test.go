@@ -297,6 +297,8 @@ func TestASessionBeginsAtALaterStep(t *testing.T) {
 
 // TestEachBranchHasItsOwnGoals runs random commands. It compares the goals recorded on each branch with those of a
 // plain simulation of the branch's commands, checked instant by instant.
+//
+//racelist:off
 func TestEachBranchHasItsOwnGoals(t *testing.T) {
 	found := 0
 	for seed := range uint64(8) {
@@ -393,6 +395,8 @@ func goalsOf(t *testing.T, run sim.Scenario) (goals []foundGoal) {
 }
 
 // After a kill at any moment, a session has the same goals at the same times.
+//
+//racelist:off
 func TestALessonSurvivesAKill(t *testing.T) {
 	for seed := range uint64(4) {
 		var j journal.Memory

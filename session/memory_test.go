@@ -23,6 +23,8 @@ func pausedWithViewer(t *testing.T, m *Manager) (*Session, *Subscriber) {
 }
 
 // This is a small version of make bench-aged. Eight hours at Auto are 20 minutes of cluster time.
+//
+//racelist:off
 func TestClustersLastThroughADayOfClasses(t *testing.T) {
 	if testing.Short() {
 		t.Skip("plays a day of classes")

@@ -41,6 +41,7 @@ func (withoutKeyframes) Keep(context.Context, string, journal.Token, journal.Pos
 	return nil
 }
 
+//racelist:off
 func TestEverybodyReturnsToAFullServerAfterARestart(t *testing.T) {
 	if testing.Short() {
 		t.Skip("fills a server and replays every cluster")

@@ -60,7 +60,11 @@ func storm() Request {
 	return Request{Config: &cfg, Seed: ptr(uint64(7))}
 }
 
+//racelist:off
 func TestSeekOverBudgetChangesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("uses the whole budget of a request")
+	}
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, storm())
 		before := keyframeOf(t, s)

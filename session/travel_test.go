@@ -310,6 +310,9 @@ func TestReconnectingAfterAMoveGivesAKeyframe(t *testing.T) {
 // commands. The viewer that reconnects must get the same events as one that stays connected: in each epoch none is
 // missing and none comes twice.
 func TestReconnectingLosesNoEventOnAnyBranch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reconnects a thousand times")
+	}
 	inBubble(t, unthrottled(), func(t *testing.T, m *Manager) {
 		random := rand.New(rand.NewPCG(3, 4))
 		s := create(t, m, Request{})

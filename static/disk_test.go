@@ -49,6 +49,9 @@ func startPrint(t *testing.T, tags string) (save func(text string), ask func() (
 }
 
 func TestDevelopmentBuildFollowsTheDisk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a program")
+	}
 	save, ask := startPrint(t, "dev")
 	first, firstURL := ask()
 	save("three")
@@ -59,6 +62,9 @@ func TestDevelopmentBuildFollowsTheDisk(t *testing.T) {
 }
 
 func TestPlainBuildIgnoresTheDisk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a program")
+	}
 	_, ask := startPrint(t, "")
 	if length, url := ask(); length != len(Text("app.js")) || url != URL("app.js") {
 		t.Errorf("app.js has %d bytes at %s, want the embedded file", length, url)

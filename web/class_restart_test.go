@@ -16,6 +16,9 @@ import (
 )
 
 func TestStudentWhoReturnsBeforeTheTeacherRejoinsTheClass(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for a student to reconnect")
+	}
 	var kept journal.Memory
 	classes := register.InMemory(slog.New(slog.DiscardHandler))
 	start := func() *site {

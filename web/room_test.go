@@ -52,7 +52,11 @@ func fill(t *testing.T, store *records.Store, free int64) {
 	}
 }
 
+//racelist:off
 func TestRecordStoreFillsUp(t *testing.T) {
+	if testing.Short() {
+		t.Skip("fills the record store")
+	}
 	store := records.InMemoryWithin(1<<30, slog.New(slog.DiscardHandler))
 	h := newHomework(t, Options{Records: store})
 	join := func(id string) answer { return h.submit(h.link, "name", "Ann", "identifier", id, "confirmed", id) }

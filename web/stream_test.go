@@ -50,6 +50,9 @@ func TestStream(t *testing.T) {
 }
 
 func TestStreamResumes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for many batches of events")
+	}
 	s := newDefaultSite(t)
 	made := s.create("")
 	random := rand.New(rand.NewPCG(3, 4))

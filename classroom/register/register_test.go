@@ -131,6 +131,9 @@ func TestDamagedClassIsSetAside(t *testing.T) {
 
 // A class expires only after servers have run for that long without a change to it. A summer without a server does not count.
 func TestExpiryIgnoresDowntime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("simulates months of hourly checks")
+	}
 	dir := t.TempDir()
 	const day = 24 * time.Hour
 	var log bytes.Buffer

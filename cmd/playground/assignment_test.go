@@ -25,6 +25,8 @@ import (
 // TestAssignmentSurvivesAKill takes 300 students from one IP address through five lessons at the same time, with the default
 // limits, and kills the real program halfway. Every exported grade must be the one that the student's own page shows, and the one
 // that their work has earned.
+//
+//racelist:off
 func TestAssignmentSurvivesAKill(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes a whole class through five lessons")

@@ -49,6 +49,9 @@ func TestARunningClassIsBackedUpAndRestoredElsewhere(t *testing.T) {
 }
 
 func TestADamagedRecordIsReportedAsPermanentAndARestoreRepairsIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("restarts the server several times")
+	}
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
 	c := startChild(t, dir)
 	defer func() { c.kill() }()

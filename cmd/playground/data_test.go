@@ -150,6 +150,9 @@ func (c *child) shown(path string) shown {
 
 // TestAKilledProgramComesBackWithEverySession kills the real program with SIGKILL, and starts it again.
 func TestAKilledProgramComesBackWithEverySession(t *testing.T) {
+	if testing.Short() {
+		t.Skip("kills and restarts the program twice")
+	}
 	dir := filepath.Join(t.TempDir(), "data")
 	c := startChild(t, dir)
 	type made struct{ ID, View string }

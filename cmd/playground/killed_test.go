@@ -18,7 +18,7 @@ import (
 // has every command that was acknowledged, and each run replays to the state that is shown.
 func TestAProgramKilledUnderLoadLosesNoCommand(t *testing.T) {
 	if testing.Short() {
-		t.Skip("TestAKilledProgramComesBackWithEverySession kills an idle program")
+		t.Skip("kills the program under load")
 	}
 	const clusters, enough = 8, 200
 	dir := t.TempDir()

@@ -26,6 +26,9 @@ func (c *child) end() {
 // TestAViewerGoesOnOverARestart: whoever watches and acts while one version gives way to the next misses no accepted command, and less than a second
 // of the cluster's time.
 func TestAViewerGoesOnOverARestart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays in real time across a restart")
+	}
 	dir := t.TempDir()
 	c := startBy(t, exec.CommandContext(t.Context(), os.Args[0]), "-data="+dir) // ends by itself, and so would tell of a race
 	var made struct{ ID string }

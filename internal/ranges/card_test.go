@@ -432,6 +432,9 @@ func TestCardNamesTheCause(t *testing.T) {
 }
 
 func TestRowsPredictWhatTheRangesDo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	stops := 0
 	for seed := range seeds(200) {
 		r := randomTrial(t, seed)

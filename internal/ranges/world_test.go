@@ -306,6 +306,9 @@ func FuzzRun(f *testing.F) {
 }
 
 func TestLongestRunsFitTheBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays the longest runs")
+	}
 	for name, action := range map[string]func(i int) Action{
 		"zones fail in turn": func(i int) Action {
 			return Action{At: MaxTime * raft.Micros(min(i, 26)) / 26, Do: []string{DoCut, DoHeal}[i%2], Servers: zones[i/2%3]}

@@ -9,7 +9,7 @@ import (
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if testing.Short() {
-		*schedules, *paxosSchedules = *schedules/10, *paxosSchedules/3
+		*schedules, *paxosSchedules = *schedules/40, *paxosSchedules/6
 	}
 	m.Run()
 }

@@ -8,6 +8,9 @@ import (
 
 // A server that waits for its disk handles many inputs before any output is collected, which no other schedule does.
 func TestSchedulesThatWaitForTheDisk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	var total tally
 	const schedules = 120
 	for i := range uint64(schedules) {

@@ -100,6 +100,9 @@ func (e logged) before(o logged) bool {
 // Twenty minutes of a demonstration, with a crash in the middle, have both of their elections in the diagrams, also if clients write all
 // the time.
 func TestDiagramsOfALongRun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays twenty minutes twice")
+	}
 	s := sim.Scenario{Version: 1, Seed: 7, Servers: 5, Config: sim.DefaultConfig(), Until: 1_000_000}
 	var leader raft.NodeID
 	run(t, s, func(e *sim.Event) {
@@ -143,6 +146,9 @@ func TestShiVizGolden(t *testing.T) {
 // Compares the clocks with the definition of "happened before": an event happened before another one if it came earlier on the
 // same host, if it sent the message that the other received, or transitively. The same holds for a part of a run.
 func TestShiVizClocks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compares every pair of events")
+	}
 	for seed := range uint64(3) {
 		log, quiet := ShiViz{Heartbeats: true}, ShiViz{}
 		if seed == 2 {

@@ -65,6 +65,9 @@ func strandedWrites(t *testing.T, engine sim.Engine, seed uint64) (failed int, s
 // While a majority has a stable leader, every write succeeds, whichever server its client asks first. Engine 3 shows that the
 // test can fail.
 func TestWritesSucceedWhileAMajorityHasALeader(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	const seeds = 100
 	tested, strandedBefore := 0, 0
 	for seed := range uint64(seeds) {

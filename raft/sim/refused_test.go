@@ -13,6 +13,9 @@ import (
 // Whatever is refused changes nothing, for every command and with every rule broken. A caller keeps only the actions that were
 // accepted, so these alone must lead to the same state again. In particular a server can always start from what it has written.
 func TestWhateverIsRefusedChangesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("tries every command with every rule broken")
+	}
 	accepted, refused := map[string]int{}, map[string]int{}
 	for _, rule := range append([]raft.Rule{raft.NoRule}, raft.Rules()...) {
 		for seed := range uint64(3) {

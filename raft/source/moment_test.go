@@ -101,6 +101,9 @@ var unreached = map[raft.Rule]string{
 // The code that is highlighted for an event has really run: on that server and at that time each highlighted clause was reached,
 // and its body if that is highlighted. Exceptions are listed above.
 func TestHighlightedCodeRan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("traces the core through every stored run")
+	}
 	checked, failed, excused := make(map[string]bool), make(map[string]string), make(map[raft.Rule]bool)
 	named := make(map[raft.Rule]bool)
 	for path, s := range scenarios(t) {

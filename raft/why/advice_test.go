@@ -87,6 +87,9 @@ func (a *advice) judge(t *testing.T, mostSilent int) {
 
 // Whoever does everything that an answer advises has a leader within the time that it names.
 func TestAdviceGivesLeader(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	var a advice
 	for seed := *firstSeed; seed < *firstSeed+3**schedules; seed++ {
 		m := hardMoment(t, seed)

@@ -81,6 +81,9 @@ func mayDiffer(a why.Answer) bool {
 // Asks in each situation about a request, the leader, the last entry and a timer. If the answer asks for something to be done, what
 // is asked for does not happen without it, unless the answer says so. If it only says what is awaited, that happens by itself.
 func TestSituations(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays each situation many times")
+	}
 	asked, wrong := 0, 0
 	hold := func(m *moment, answer why.Answer) {
 		asked++

@@ -60,6 +60,9 @@ func solved(t testing.TB, l *lesson.Lesson, name, of string) *Certificate {
 }
 
 func TestEveryLessonHasACertificate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every lesson")
+	}
 	all := lessons(t)
 	for _, l := range all {
 		c := solved(t, l, "安娜", "a")

@@ -31,13 +31,18 @@ const seats = 300
 //racelist:off
 func TestLectureHall(t *testing.T) {
 	if testing.Short() {
-		t.Skip("TestLectureHallHasNoRace takes the first steps")
+		t.Skip("takes a whole lecture hall through the course")
 	}
 	synctest.Test(t, func(t *testing.T) { attend(t, 35) })
 }
 
-// The race detector makes this test about nine times slower, so it runs only five steps, which already exceed the per-address limit.
-func TestLectureHallHasNoRace(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 5) }) }
+// The race detector makes this test about nine times slower, so it runs only two steps. TestLectureHall covers the limits.
+func TestLectureHallHasNoRace(t *testing.T) {
+	if testing.Short() {
+		t.Skip("serves hundreds of people")
+	}
+	synctest.Test(t, func(t *testing.T) { attend(t, 2) })
+}
 
 // attend takes everybody through the given number of steps.
 func attend(t *testing.T, wantSteps int) {

@@ -14,6 +14,9 @@ import (
 // Runs with all kinds of faults: every event has a sentence in every language with all placeholders filled, and every sentence of
 // the catalogue is used.
 func TestEveryEventHasSentence(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs runs with every kind of event")
+	}
 	used := make(map[string]bool)
 	kinds := make(map[sim.Kind]bool)
 	seen := make(map[string]int)

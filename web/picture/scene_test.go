@@ -70,10 +70,10 @@ func disturb(t *testing.T, seed uint64, servers int, look func(*sim.Cluster)) {
 }
 
 func TestPicturesOfRandomRunsAreReadable(t *testing.T) {
-	seeds := uint64(7)
 	if testing.Short() {
-		seeds = 2
+		t.Skip("draws many random runs")
 	}
+	const seeds = uint64(7)
 	var allRules raft.RuleSet
 	for _, r := range raft.Rules() {
 		allRules = allRules.With(r)

@@ -83,6 +83,8 @@ func withNeeds(id string) (rules []checklist.Rule) {
 
 // Left out are the rules that the core can't break, those about what a lab doesn't have (snapshot chunks, duplicated
 // replies, pre-votes, membership, reads), and backtrack, whose broken form only resends entries.
+//
+//racelist:off
 func TestEachBrokenRuleFailsItsScenario(t *testing.T) {
 	if testing.Short() {
 		t.Skip("plays a scenario for each rule")

@@ -144,6 +144,7 @@ func must(t *testing.T, action func() (*Result, error)) *Result {
 	return result
 }
 
+//racelist:off
 func TestRemoveRestoresEveryByte(t *testing.T) {
 	if testing.Short() {
 		t.Skip("instruments a lab for each style of file")

@@ -46,10 +46,10 @@ func findingsOf(t *testing.T, output string) []string {
 }
 
 func TestTraceOfEachLayout(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab of each year")
+	}
 	for year, layout := range layouts {
-		if testing.Short() && year != "2026" {
-			continue
-		}
 		t.Run(year, func(t *testing.T) {
 			l := checkout(t, layout(t))
 			must(t, l.Install)

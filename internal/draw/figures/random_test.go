@@ -11,6 +11,9 @@ import (
 
 // A learner can take a run anywhere, so the figures must draw after any faults, at any cluster size and with any input.
 func TestFiguresSurviveRandomRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	window := timeWindow{Before: 50 * time.Millisecond, Span: 200 * time.Millisecond}
 	regions := []string{"west-us", "east-us", "brazil", "west-europe", "india", "southeast-asia", "east-asia", "japan-east", "australia"}
 	commands := []string{"crash", "restart", "restart", "timeout", "freeze", "thaw", "wipe", "cut", "healAll", "write", "read", "addServer", "removeServer", "transfer"}

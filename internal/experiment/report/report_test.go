@@ -77,6 +77,9 @@ func variety(t *testing.T) (all []experiment.Result) {
 var unfilled = regexp.MustCompile(`experiment\.\w|\{\w+(:\w+)?\}|NaN|Inf|%!`)
 
 func TestEveryResultCanBeWrittenInEveryFormat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs every experiment")
+	}
 	for _, r := range variety(t) {
 		for _, p := range []*i18n.Printer{english, i18n.For(i18n.Chinese)} {
 			var text, table, data, plot bytes.Buffer

@@ -39,6 +39,9 @@ var (
 )
 
 func TestWholeSite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("renders every page of the site")
+	}
 	s, err := Load(ownLessons(t, map[string]string{"notes.txt": "private"}), "test")
 	if err != nil {
 		t.Fatal(err)

@@ -138,6 +138,9 @@ func TestStillsLeaveOutWhatIsHidden(t *testing.T) {
 }
 
 func TestADamagedFileIsRefusedOrMakesAWorkingLink(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 500 {
 		const replacements = `-019 "{}[],`
@@ -236,6 +239,9 @@ func TestRecordingHoldsExactlyTheEventsOfTheRun(t *testing.T) {
 }
 
 func TestABusyRunFitsTheRequestBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("records a busy run")
+	}
 	s := scenario(t, `"servers":5,"until":20000000,"actions":[{"at":700000,"do":"workload","clients":9,"rate":90}]`)
 	for _, part := range [][2]raft.Micros{{0, 10_000_000}, {10_700_000, 20_000_000}} {
 		rec, err := record(budget.With(t.Context(), budget.Request), s, part[0], part[1])

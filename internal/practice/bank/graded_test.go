@@ -36,6 +36,9 @@ func TestAStudentGetsNoGradedExerciseTwice(t *testing.T) {
 }
 
 func TestEveryStudentGetsTheSameKindsAndLevels(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for _, idea := range practice.Ideas() {
 		for _, slot := range Slots(idea, 5) {
 			for student := range 20 {

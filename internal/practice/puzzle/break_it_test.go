@@ -98,6 +98,9 @@ func stray(t *testing.T, e *practice.Exercise, moves int) []string {
 }
 
 func TestProofOfOtherSequences(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	right, all := 0, breakIts(t, *exercises/6)
 	for i, e := range all {
 		if moves := stray(t, e, 4+i%12); judged(t, e, moves) && !slices.Equal(moves, e.Turns[0].Answer.(puzzle.Sequence).Moves) {

@@ -211,6 +211,9 @@ var (
 
 // Whatever the learner answers, the mark has a complete reason of one or two sentences, and its witnesses run.
 func TestMarks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("marks many exercises in both languages")
+	}
 	for _, p := range []*i18n.Printer{english, i18n.For(i18n.Chinese)} {
 		all := puzzle.EveryChange(1, p)
 		for _, kind := range puzzle.Kinds() {

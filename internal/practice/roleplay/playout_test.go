@@ -38,6 +38,9 @@ func eachDecision(t *testing.T, part *part, f func(practice.ID, *decision)) {
 
 // With -v, this reports how often a mistake does damage in the learner's own run. It plays one unsafe answer to each decision.
 func TestMistakesPlayOut(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays out a mistake for each decision")
+	}
 	all := map[story.Outcome]int{}
 	for _, part := range parts {
 		t.Run(part.name, func(t *testing.T) {
@@ -107,6 +110,9 @@ func checkStory(t *testing.T, s *story.Story, d *decision) {
 
 // The damage must come from the learner's decision, and not from the search or from how a decision is forced on the core.
 func TestRightDecisionsDoNoDamage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays each decision")
+	}
 	for _, part := range parts {
 		t.Run(part.name, func(t *testing.T) {
 			eachDecision(t, part, func(id practice.ID, d *decision) {

@@ -17,6 +17,9 @@ import (
 
 // An export holds its slot after the replay too, because Porcupine's search also takes time.
 func TestExportHoldsItsSlot(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits until a request gives up on a slot")
+	}
 	limits := session.DefaultLimits()
 	limits.Replays = 1
 	h := &Handlers{Log: slog.New(slog.DiscardHandler)}

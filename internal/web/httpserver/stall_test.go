@@ -12,6 +12,9 @@ import (
 // Uses a real connection. The client reads a little within each stall timeout, which the system reports late. A client that reads
 // nothing is disconnected.
 func TestVerySlowReaderReceivesAll(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for real timeouts")
+	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

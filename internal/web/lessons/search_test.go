@@ -29,6 +29,9 @@ func nameOf(f ui.Found) string {
 
 // The test asks for a share of the questions, so that editing a lesson's words doesn't fail it.
 func TestSearchAnswersMostQuestionsInTheTopThree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	raw, err := os.ReadFile("testdata/questions.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -100,6 +103,9 @@ func TestSearchDoesNotMistakeAnOrdinalForClusterSize(t *testing.T) {
 }
 
 func TestAnExportedIndexGivesTheSameResults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches twice for each question")
+	}
 	raw, err := os.ReadFile("testdata/questions.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,9 @@ import (
 )
 
 func TestABugAppearsAtMostTwiceInARound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for _, about := range []request{{Kind: "break-it"}, {Idea: "elections"}, {Idea: "membership"}, {Idea: "joint-consensus"}} {
 		for n := range 6 * *rounds {
 			in, seen := about, map[string]int{}

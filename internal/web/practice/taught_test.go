@@ -12,6 +12,9 @@ import (
 )
 
 func TestALessonEndsWithWhatItHasTaught(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	named := map[string][]string{"replication": {"lastLogIndex"}, "same-logs": {"lastLogIndex", "prevLogIndex"}}
 	for name := range taughtLater {
 		for level := 1; level <= practice.Levels; level++ {

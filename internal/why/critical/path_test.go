@@ -176,6 +176,9 @@ func randomRun(seed uint64) sim.Scenario {
 
 // TestPartsAddUp compares paths with the times in the events, and each part with the speed of what it waited for.
 func TestPartsAddUp(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	kinds := map[critical.Kind]int{}
 	for seed := range uint64(*runs) {
 		s := randomRun(seed)
