@@ -46,8 +46,19 @@ func Imports(script string) []string {
 	return names
 }
 
-// imported finds what a bundled script imports from beside it. An import() that happens later has a parenthesis.
-var imported = regexp.MustCompile(`(?:from|import)"\./([\w-]+\.js)"`)
+// sibling matches a quoted path to a script in the same folder. Its literal prefix lets regexp skip to each candidate, instead of
+// examining megabytes of bundles byte by byte while the first visitor waits.
+var sibling = regexp.MustCompile(`"\./([\w-]+\.js)"`)
+
+// importsOf returns the static imports of a bundled script. A dynamic import() has a parenthesis before the path.
+func importsOf(script []byte) (names []string) {
+	for _, at := range sibling.FindAllSubmatchIndex(script, -1) {
+		if before := script[:at[0]]; bytes.HasSuffix(before, []byte("from")) || bytes.HasSuffix(before, []byte("import")) {
+			names = append(names, string(script[at[2]:at[3]]))
+		}
+	}
+	return names
+}
 
 // Handler serves the files under Prefix. Browsers may keep them for ever. Any other name, and any
 // hash that is not the file's present one, is a 404 that nobody may keep.
@@ -217,9 +228,7 @@ func newAsset(name string, content []byte, read func() []byte) (asset, error) {
 		gzipped: sync.OnceValue(func() []byte { return compress(read()) }), brotli: withBrotli(read),
 	}
 	if path.Ext(name) == ".js" {
-		for _, found := range imported.FindAllSubmatch(content, -1) {
-			a.imports = append(a.imports, string(found[1]))
-		}
+		a.imports = importsOf(content)
 	}
 	return a, nil
 }
