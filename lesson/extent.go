@@ -61,7 +61,7 @@ func (x *Extent) addOther(cfg sim.Config, actions []sim.Action, until raft.Micro
 	if x.Other != nil {
 		other = *x.Other
 	}
-	other.addState(cluster.State())
+	other.addState(cluster.StateWithoutHash())
 	x.Other = &other
 }
 

@@ -56,7 +56,7 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 		}
 	}
 	here := func(b beat) beat {
-		extent.addState(p.cluster.State())
+		extent.addState(p.cluster.StateWithoutHash())
 		if l.Beside {
 			extent.addOther(p.cluster.Config(), p.actions, p.cluster.Now())
 		}

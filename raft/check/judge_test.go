@@ -99,7 +99,7 @@ func (s *schedule) pacify() {
 	none, calm, fast, exact, idle, on, off := 0.0, raft.Micros(0), raft.Micros(1_000), 1.0, 0, true, false
 	do := []sim.Action{{Do: "manual", On: &off}, {Do: "workload", Clients: &idle}, {Do: "healAll"},
 		{Do: "network", Loss: &none, Duplicate: &none, Reorder: &none, Jitter: &calm}}
-	for _, link := range s.c.State().Links {
+	for _, link := range s.c.StateWithoutHash().Links {
 		do = append(do, sim.Action{Do: "network", From: link.From, To: link.To})
 	}
 	for _, rule := range harmless {
@@ -110,10 +110,10 @@ func (s *schedule) pacify() {
 	}
 	for i := range s.servers {
 		id := raft.NodeID(i + 1)
-		if s.c.State().Servers[i].Former > 0 {
+		if s.c.StateWithoutHash().Servers[i].Former > 0 {
 			do = append(do, sim.Action{Do: "wipe", Server: id})
 		}
-		if s.c.State().Servers[i].Options != nil {
+		if s.c.StateWithoutHash().Servers[i].Options != nil {
 			do = append(do, sim.Action{Do: "configure", Server: id})
 		}
 		do = append(do, sim.Action{Do: "disk", Server: id, Write: &fast}, sim.Action{Do: "drift", Server: id, Rate: &exact},
@@ -127,7 +127,7 @@ func (s *schedule) pacify() {
 
 // lacks says what is missing until the leader and all members have applied a write; "" if nothing is.
 func (s *schedule) lacks(key, value string) string {
-	state := s.c.State()
+	state := s.c.StateWithoutHash()
 	for _, leader := range state.Servers {
 		if leader.Role != raft.Leader.String() || leader.Machine[key] != value {
 			continue

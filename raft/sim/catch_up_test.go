@@ -89,7 +89,7 @@ func (l lag) messages(t *testing.T, engine sim.Engine, seed, writes int, network
 	if err != nil {
 		t.Fatal(err)
 	}
-	for c.State().Servers[2].CommitIndex < raft.Index(writes) {
+	for c.StateWithoutHash().Servers[2].CommitIndex < raft.Index(writes) {
 		if c.Now() > at+60_000_000 {
 			t.Fatalf("seed %d: S3 hasn't caught up with %d writes after a minute", seed, writes)
 		}

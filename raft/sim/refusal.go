@@ -151,7 +151,12 @@ func (r *Refusal) sentence() string {
 			holes = append(holes, name, r.Servers[i].String())
 		}
 	}
-	return strings.NewReplacer(holes...).Replace(causes[i].Sentence)
+	// Searches try many commands that are refused, and building a strings.Replacer for each would cost more than the command.
+	sentence := causes[i].Sentence
+	for hole := range slices.Chunk(holes, 2) {
+		sentence = strings.ReplaceAll(sentence, hole[0], hole[1])
+	}
+	return sentence
 }
 
 // bad refuses an invalid command. The formatted text explains the error to the command's author.
