@@ -53,12 +53,13 @@ test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and the b
 	@$(side-by-side) node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
 	@echo "Running the tests. Each group prints its results when it ends."
-	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types SHORT=$(filter test-quick,$(GO_TESTS))
+	@$(side-by-side) $(GO_TESTS) test-smoke $(if $(short),test-unit) check-types SHORT=$(short)
 	$(call step,make test passed)
 
-# `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs both in full, and leaves
-# those that need the detector to test-rest, so that none runs twice.
+# `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs the Go tests in full.
+# It then leaves those that need the detector, and the TypeScript unit tests, to test-rest, so that none runs twice.
 GO_TESTS := test-quick
+short = $(filter test-quick,$(GO_TESTS))
 
 .PHONY: test-all
 test-all: ## everything that CI runs: make test with the long tests, vet, staticcheck, the race detector, the modules in test/, all browser tests and the release
@@ -72,7 +73,7 @@ elapsed = printf '\n== %s took %d min %d s\n' "$(1)" $$((SECONDS / 60)) $$((SECO
 .PHONY: test-rest
 test-rest: ## only what test-all adds to make test
 	@scripts/need-tools.sh all
-	@$(side-by-side) build-race check-tidy
+	@$(side-by-side) build-race check-tidy node-modules
 	@$(side-by-side) test-nats test-background
 	@$(side-by-side) test-browser-rest test-go-rest test-release
 
@@ -85,7 +86,7 @@ side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$
 # run next to steps that wait for no clock, and those get the lowest priority.
 .PHONY: test-background
 test-background:
-	@nice -n 19 $(side-by-side) staticcheck vet test-etcd check-cross
+	@nice -n 19 $(side-by-side) test-unit staticcheck vet test-etcd check-cross
 
 .PHONY: check
 check: node-modules ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
