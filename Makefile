@@ -286,7 +286,7 @@ test-browser: setup build build-race ## test the page in Chromium, Firefox and W
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
 .PHONY: test-smoke test-browser-rest
-test-smoke: node-modules build ## quick Chromium tests of the features: those with @smoke in their name
+test-smoke: node-modules build ## quick Chromium tests of the main pages: those with @smoke in their name
 	$(call step,browser smoke tests)
 	$(in-chromium) SMOKE=only scripts/node.sh test e2e
 

@@ -26,6 +26,9 @@ var behindBalancer bool
 
 // Whatever holds for one server holds for three behind a balancer that sends each request to the next one.
 func TestReplicasServeAsOne(t *testing.T) {
+	if testing.Short() {
+		t.Skip("repeats other tests behind a load balancer")
+	}
 	behindBalancer = true
 	defer func() { behindBalancer = false }()
 	for name, test := range map[string]func(*testing.T){

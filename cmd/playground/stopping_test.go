@@ -13,6 +13,9 @@ import (
 
 // TestAProgramThatIsKilledAsItStopsLosesNothing: of its clusters some have come to rest by then, and others can't, since the disk hangs.
 func TestAProgramThatIsKilledAsItStopsLosesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("restarts the server")
+	}
 	dir := t.TempDir()
 	c := startChild(t, dir)
 	const clusters, hanging = 8, 2

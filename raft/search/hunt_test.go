@@ -95,6 +95,9 @@ func (f Find) write(t *testing.T, rule raft.Rule) {
 // TestHunt looks for a violation for each rule, from seed 1 on: as far as -hunt.seeds says, or, without that,
 // for the rules whose violation is soon found, ten times as far as it took.
 func TestHunt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches for a violation of every rule")
+	}
 	budget := map[raft.Rule]uint64{}
 	for _, f := range finds(t) {
 		if f.seed <= 150 {

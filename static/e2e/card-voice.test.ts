@@ -17,7 +17,7 @@ async function focusInView(page: Page): Promise<void> {
   });
 }
 
-test("the tour announces a stop in order, and keeps the focus on its button @smoke", async ({ visit }) => {
+test("the tour announces a stop in order, and keeps the focus on its button", async ({ visit }) => {
   const { page } = await visit();
   await page.locator("pg-tour .main").press("Enter");
   await said(page, /^S\d is the leader.+ Next: .+/).waitFor();

@@ -62,7 +62,7 @@ test("the sentence of the moment is there in the other language too", async ({ s
   await v.page.locator("pg-narration .sentence").filter({ hasText: `${server} 当选任期 1 的领导者（leader）：得票 3/5` }).waitFor();
 });
 
-test("the browser's language is taken until the visitor chooses another, and the choice is remembered @smoke", async ({ program, visit }) => {
+test("the browser's language is taken until the visitor chooses another, and the choice is remembered", async ({ program, visit }) => {
   const v = await visit(program.url, { locale: "zh-TW" });
   await v.page.locator('html[lang="zh-Hans"]').waitFor();
   await v.page.getByRole("link", { name: "English" }).click();

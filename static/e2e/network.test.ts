@@ -43,7 +43,7 @@ test("a link is cut and healed by a click and by keys, and the cluster split and
   await v.page.locator('pg-ring [data-cut="open"]').nth(9).waitFor();
 });
 
-test("the cluster is split by a key with its leader in the minority, and healed @smoke", async ({ led }) => {
+test("the cluster is split by a key with its leader in the minority, and healed", async ({ led }) => {
   const v = await led();
   const old = await v.leader();
   await v.press("p");

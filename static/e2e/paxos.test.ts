@@ -6,7 +6,7 @@ import { suite } from "./support/suite";
 
 const test = suite();
 
-test("a cluster with Multi-Paxos is begun from the page, and chooses a value @smoke", async ({ program, visit }) => {
+test("a cluster with Multi-Paxos is begun from the page, and chooses a value", async ({ program, visit }) => {
   const v = await visit(`${program.url}/systems`);
   await v.page.locator('button[value="paxos"]').click();
   await v.page.waitForURL((url) => url.pathname.startsWith("/s/"));

@@ -154,7 +154,7 @@ test("a refused value says why, and its control goes back", async ({ still }) =>
   assert.equal(await handles(viewer, "latency").first().inputValue(), "10");
 });
 
-test("one server gets its own settings, and gives them up @smoke", async ({ still }) => {
+test("one server gets its own settings, and gives them up", async ({ still }) => {
   const v = await still();
   await v.choose("S2", "ui.menu.options");
   await toggle(v, "preVote").click();

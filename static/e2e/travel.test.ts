@@ -34,7 +34,7 @@ test("back by a key and by the button, instant by instant; what came after is st
   await v.server(server, '[data-role="leader"]').waitFor();
 });
 
-test("what is done in the past makes a branch, and each branch is a way to it @smoke", async ({ still }) => {
+test("what is done in the past makes a branch, and each branch is a way to it", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
   await v.openTravel();
   const { server } = await v.elect();

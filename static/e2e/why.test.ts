@@ -39,7 +39,7 @@ test("on a phone, opening a panel closes the answer that would hide it", async (
   assert.equal(await v.dialog.isVisible(), false);
 });
 
-test("asked why there is no leader, the page says it, leads to what else is asked, and does what would change it @smoke", async ({ still }) => {
+test("asked why there is no leader, the page says it, leads to what else is asked, and does what would change it", async ({ still }) => {
   const v = await still();
   await crashed(v, "S1");
   await asksForLeader(v);

@@ -115,6 +115,9 @@ func TestProofOfOtherSequences(t *testing.T) {
 
 // The hints search for a sequence from a random position. The checker must agree with its mark, and with the mark one move earlier.
 func TestProofOfHints(t *testing.T) {
+	if testing.Short() {
+		t.Skip("follows the hints of many puzzles")
+	}
 	var most budget.Units
 	undone, all := 0, breakIts(t, *exercises/20)
 	for i, e := range all {

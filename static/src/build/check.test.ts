@@ -55,7 +55,7 @@ test("a mistake in a later stage's code doesn't cost the stage before", () => {
   assert.ok(verdictOf(mistakes["doesn't compare logs"], 6, 0.1).pass);
 });
 
-test("a failure of the search is shrunk, and is tried first after an edit", () => {
+test("a failure of the search is shrunk, and is tried first after an edit", { skip: isShort }, () => {
   const source = edited(
     "const peer = reply.from;",
     "const peer = reply.from; if (server.clusterSize === 4 && !reply.success) throw 1;",

@@ -152,7 +152,7 @@ for (const [name, source] of Object.entries(variants)) {
   });
 }
 
-test("the storm's counts are those of the run that is shown", () => {
+test("the storm's counts are those of the run that is shown", { skip: isShort }, () => {
   for (const stage of [8, 10]) {
     const program = new Program(readIndex);
     const { events, steps, problem } = replay(program, stormPlan(stage));
@@ -206,7 +206,7 @@ function reachedBy(source: string): readonly string[] {
   return metricNames.filter((name) => reached(metrics, name));
 }
 
-test("each tip reaches its target, and waiting for heartbeats reaches none", () => {
+test("each tip reaches its target, and waiting for heartbeats reaches none", { skip: isShort }, () => {
   const { messages = 0, latency, repair } = measure(new Program(ours()), 8);
   // Each command takes four requests, four replies and one round trip, and each conflicting entry one rejection.
   assert.deepEqual([Math.floor(messages), latency, repair], [8, 20, 131]);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isShort } from "../short";
 import { type Answer, Service } from "./engine/service";
 import { edited, ours, verdictOf } from "./fixtures";
 
@@ -50,7 +51,7 @@ test("code can't skip the rest of a scenario by using up the run's messages", ()
   assert.deepEqual([problem?.code, plan?.scenario], ["flood", "copy"]);
 });
 
-test("code that the checker couldn't run has no grade, and code that is wrong has one", () => {
+test("code that the checker couldn't run has no grade, and code that is wrong has one", { skip: isShort }, () => {
   for (const [source, obstacle] of [
     ["// Raft Playground API 2", "cannotRun"],
     [" ".repeat(100_001), "cannotRun"],

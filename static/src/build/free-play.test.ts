@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isShort } from "../short";
 import type { Command } from "../wire/protocol";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -23,7 +24,7 @@ function lastTitle(stage: number, ...commands: readonly Command[]): string | und
   return titleAt(requestTitles(run, actions, words), run.end);
 }
 
-test("the title says what became of the learner's request, until they do something else", () => {
+test("the title says what became of the learner's request, until they do something else", { skip: isShort }, () => {
   assert.equal(lastTitle(9, write, play), "Ann wrote x = 1 and was told OK");
   assert.equal(lastTitle(9, write, split, write), "Ann wrote x = 2 and was told OK");
   assert.equal(lastTitle(10, read), "Bo read x = null");

@@ -61,7 +61,9 @@ test("each failure replays as it was found, and its story is true", { skip: isSh
   }
 });
 
-test("a write to a leader that is cut off is overwritten, and an action leaves the past as it was", () => {
+test("a write to a leader that is cut off is overwritten, and an action leaves the past as it was", {
+  skip: isShort,
+}, () => {
   const commands: Command[] = [
     { do: "timeout", server: "S1" },
     { do: "partition", groups: [["S1"], ["S2", "S3", "S4", "S5"]] },

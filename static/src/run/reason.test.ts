@@ -17,15 +17,15 @@ import { reduce } from "./reducer";
 
 type Run = { readonly seed: number; readonly start: State; readonly events: readonly Event[] };
 
-const { STORY_RUNS = isShort ? "3" : "24", STORY_SEED = "0" } = process.env;
+const { STORY_RUNS = "24", STORY_SEED = "0" } = process.env;
 const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
-const runs: readonly Run[] = execFileSync("go", command, { encoding: "utf8", maxBuffer: Infinity })
-  .trimEnd()
-  .split("\n")
-  .map((line) => {
-    const { seed, start, events } = JSON.parse(line) as Run;
-    return { seed, start, events };
-  });
+const lines = isShort
+  ? []
+  : execFileSync("go", command, { encoding: "utf8", maxBuffer: Infinity }).trimEnd().split("\n");
+const runs: readonly Run[] = lines.map((line) => {
+  const { seed, start, events } = JSON.parse(line) as Run;
+  return { seed, start, events };
+});
 
 /** `received` has every message that was delivered so far. */
 type Moment = { past: Past; event: Event; state: State; received: readonly Message[] };
@@ -103,7 +103,9 @@ function checkMinority({ side, have, all, leader }: Minority, state: State): voi
   assert.ok(!state.cuts.some((cut) => cut.includes(leader) && cut.every((name) => side.includes(name))));
 }
 
-test("a reason names the servers that really stored, voted or are cut off, however the moment is reached", (t) => {
+test("a reason names the servers that really stored, voted or are cut off, however the moment is reached", {
+  skip: isShort,
+}, (t) => {
   const counts = { overlap: 0, minority: 0, logs: 0, copies: 0, overwritten: 0 };
   for (const run of runs) {
     const changes: (Moment & { reason: Overlap | ComparedLogs | undefined })[] = [];
@@ -131,7 +133,9 @@ test("a reason names the servers that really stored, voted or are cut off, howev
   assert.ok(Object.values(counts).every((count) => count > 0));
 });
 
-test("a server knows the last message from each other server since its last crash, also after a rewind", () => {
+test("a server knows the last message from each other server since its last crash, also after a rewind", {
+  skip: isShort,
+}, () => {
   for (const run of runs) {
     let heard = new Map<string, Heard>();
     const samples: (Moment & { heard: typeof heard })[] = [];

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isShort } from "../short";
 import { sampleOf } from "./fixtures";
 import { Lab, reportOf } from "./lab";
 import { Reader } from "./reader";
@@ -98,7 +99,9 @@ test("a file with nothing to check is not clean", () => {
   assert.equal(reportOf("--- FAIL: TestNoTrace (1.00s)\n").outcome, "failed");
 });
 
-test("the verdict is not clean before checking ends, and the page then moves to the first finding", () => {
+test("the verdict is not clean before checking ends, and the page then moves to the first finding", {
+  skip: isShort,
+}, () => {
   const lab = new Lab().print("=== RUN   TestLong", ...sampleOf({ lines: 6_000 }), "--- PASS: TestLong (1.00s)");
   twoLeaders(lab.wait(100_000).start("TestLucky")).end("TestLucky");
   const [reader, steered] = [read(lab.text), read(lab.text)];

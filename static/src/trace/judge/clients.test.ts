@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isShort } from "../../short";
 import type { Event } from "../../wire/protocol";
 import { Judge } from "./judge";
 
@@ -49,7 +50,7 @@ function isExplained(open: readonly Operation[], value: string): boolean {
   return first === Infinity || open.some((one) => one.begins < first && (one.reads ?? value) === value && isExplained(open.filter((other) => other !== one), one.writes ?? value));
 }
 
-test("it finds what a naive search through all orders finds", () => {
+test("it finds what a naive search through all orders finds", { skip: isShort }, () => {
   let seed = 7;
   const random = (n: number): number => (seed = (seed * 48_271) % 2_147_483_647) % n;
   let wrong = 0;

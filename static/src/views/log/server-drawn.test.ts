@@ -10,6 +10,7 @@ import { conditionOf } from "../../run/condition";
 import { outputLines } from "../../run/go-output";
 import { ofCluster } from "../../run/membership";
 import { Past } from "../../run/past";
+import { isShort } from "../../short";
 import type { State } from "../../wire/protocol";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -113,7 +114,7 @@ function isShortened(drawn: string, text: string): boolean {
   return end === ownEnd && (ownStart.startsWith(start) || (text.includes("…") && start.startsWith(ownStart)));
 }
 
-test("an image's table has the same texts, counts and marks as the page's", () => {
+test("an image's table has the same texts, counts and marks as the page's", { skip: isShort }, () => {
   const differences = moments.flatMap((moment, line) =>
     (["large", "small"] as const).flatMap((size) => {
       const [drawn, own] = [

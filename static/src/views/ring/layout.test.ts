@@ -3,6 +3,7 @@ import test from "node:test";
 
 import { server, state } from "../../run/fixtures";
 import { Past } from "../../run/past";
+import { isShort } from "../../short";
 import type { Server } from "../../wire/protocol";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -43,7 +44,9 @@ function* stages(n: number, width: number, height: number): Generator<readonly [
   }
 }
 
-test("at every size, each server can have a label that covers no name, no other label and no client", () => {
+test("at every size, each server can have a label that covers no name, no other label and no client", {
+  skip: isShort,
+}, () => {
   const problems: string[] = [];
   for (let n = 1; n <= 9; n++) {
     const least = smallestRing(n);

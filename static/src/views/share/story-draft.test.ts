@@ -4,7 +4,7 @@ import test from "node:test";
 import { golden, goldens } from "../../run/goldens";
 import { Past } from "../../run/past";
 import { chaptersOf, turnsOf } from "../../run/story/chapters";
-import { fewer } from "../../short";
+import { fewer, isShort } from "../../short";
 import { limits } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
 import { en, zh } from "../../words/catalogue";
@@ -36,7 +36,9 @@ const rowsOf = (draft: StoryDraft): readonly Row[] => draft.rows(draft.first);
 
 const long = pasts.find((past) => rowsOf(draftOf(past)).length >= 4) ?? assert.fail("no run has four chapters");
 
-test("a chapter's caption is the card at its end, fits the limit, and doesn't blame the reader", () => {
+test("a chapter's caption is the card at its end, fits the limit, and doesn't blame the reader", {
+  skip: isShort,
+}, () => {
   for (const words of [english, translator(zh, "zh-Hans")]) {
     for (const past of fewer(pasts, 5)) {
       const copy = past.copy();

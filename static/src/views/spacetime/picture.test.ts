@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { state } from "../../run/fixtures";
+import { isShort } from "../../short";
 import type { Event, Message } from "../../wire/protocol";
 import { Chart } from "./chart";
 import { fingerReach, hit, mouseReach } from "./hit";
@@ -44,7 +45,7 @@ test("heartbeats are faint at the true scale, and otherwise left out", () => {
   assert.deepEqual(new Set(beats("true")), new Set([true]));
 });
 
-test("however long the run, a picture has a bounded number of things in it", () => {
+test("however long the run, a picture has a bounded number of things in it", { skip: isShort }, () => {
   const chart = long(50_000);
   for (const [timing, span] of [["true", 1_300_000_000], ["folded", 55_000_000]] as const) {
     const drawn = picture(chart, scale(0, span), size, timing, 1_300_000_000);
