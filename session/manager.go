@@ -28,6 +28,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -106,8 +107,10 @@ func (m *Manager) NewPool() *budget.Pool { return m.cpu.NewPool() }
 // Close ends all sessions and waits for that until ctx ends.
 func (m *Manager) Close(ctx context.Context) error {
 	m.Drain()
+	// List the sessions first: once the context is canceled, a lookup or an eviction unregisters a session without ending it.
+	live := slices.Collect(m.registry.all)
 	m.cancel()
-	for s := range m.registry.all {
+	for _, s := range live {
 		m.workers.Go(func() { s.run(func(a *actor) { a.lifetime.end() }) })
 	}
 	done := make(chan struct{})

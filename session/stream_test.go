@@ -325,6 +325,22 @@ func TestCloseEndsAllSessions(t *testing.T) {
 	})
 }
 
+func TestCloseEndsSessionsThatAreLookedUpOrEvictedMeanwhile(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		lookedUp, evicted := create(t, m, Request{}), create(t, m, Request{}).live
+		cancel := m.cancel
+		m.cancel = func() {
+			cancel()
+			if _, err := m.Find(lookedUp.ID()); err == nil {
+				t.Error("a session was found after the shutdown began")
+			}
+			evicted.evict()
+		}
+		closeManager(t, m)
+		m.cancel = cancel
+	})
+}
+
 func TestEventsAreTheSameFromMemoryAndFromAReplay(t *testing.T) {
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, Request{})
