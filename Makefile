@@ -57,7 +57,7 @@ test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and the b
 	$(call step,make test passed)
 
 # `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs the Go tests in full.
-# It then leaves those that need the detector, and the TypeScript unit tests, to test-rest, so that none runs twice.
+# It then leaves the TypeScript unit tests, and the Go tests that need the detector, to test-rest, so that none runs twice.
 GO_TESTS := test-quick
 short = $(filter test-quick,$(GO_TESTS))
 

@@ -14,7 +14,7 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-test("a certificate of two steps, each in a cluster of its own", async ({ program, visit }) => {
+test("a certificate covers two steps that ran in separate clusters", async ({ program, visit }) => {
   const v = await visit(`${program.url}/lessons/one-leader`);
   const { page } = v;
   const learner = new Learner(page);

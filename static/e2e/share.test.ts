@@ -8,7 +8,7 @@ import { suite } from "./support/suite";
 
 const test = suite({ flags: ["-base-path", "/raft/"] });
 
-test("a link to this moment opens as a cluster of one's own, a short one too, and one that is not whole says so (a phone, in Chinese)", async ({ still, visit, program }) => {
+test("full and short links to a moment open a new cluster, and a truncated link shows an error (a phone, in Chinese)", async ({ still, visit, program }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, hasTouch: true }, { lang: "zh", panels: ["logs"] });
   await v.act({ do: "seek", at: 400_000 });
   await v.act({ do: "crash", server: "S2" });
