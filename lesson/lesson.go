@@ -40,11 +40,16 @@ type Lesson struct {
 	Exercises []Exercise
 	// Keywords are extra words by which the search finds the lesson.
 	Keywords []string
+	// FAQ lists the questions that the lesson as a whole answers.
+	FAQ      []FAQ
 	Steps    []*Step
 	texts    map[string]*Text
 	cards    bool // the lesson is written in CardsVersion
 	replaces bool // an operator's lesson that is served instead of the built-in one with its name
 }
+
+// An FAQ is a question that people type into the search, by language.
+type FAQ map[string]string
 
 // CourseParts are the parts of the course, in order.
 var CourseParts = []string{"elections", "replication", "safety", "operations", "beyond", "build"}
@@ -66,6 +71,8 @@ type Step struct {
 	Offers []string
 	// Task means that the learner reaches the goals unaided, instead of pressing buttons for the solution's commands.
 	Task bool
+	// FAQ lists the questions that the step answers.
+	FAQ []FAQ
 	// Figures are what the step's cards can show as their main picture.
 	Figures StepFigures
 	// Experiment is nil if the step shows only its cluster.

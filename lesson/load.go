@@ -185,7 +185,7 @@ func meanings(raw []byte) iter.Seq[[]byte] {
 // lesson reads the lesson, and returns the line that names its trace.
 func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 	version, afterAt := false, 0
-	all := r.fields(root, "lesson", "version", "trace", "beside", "part", "after", "practices", "keywords", "exercises", "steps")
+	all := r.fields(root, "lesson", "version", "trace", "beside", "part", "after", "practices", "keywords", "faq", "exercises", "steps")
 	readStep := r.step
 	for _, f := range all { // wherever it stands, it says what the steps are
 		if f.name == "trace" {
@@ -211,6 +211,8 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 			l.Practices = r.id(f.value, "practices")
 		case "keywords":
 			l.Keywords = r.strings(f.value, "keywords")
+		case "faq":
+			l.FAQ = r.faq(f.value)
 		case "exercises":
 			l.Exercises = r.exercises(f.value)
 		case "beside":
@@ -255,7 +257,7 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 	s := &Step{line: n.Line, hash: newStepHash(), cache: new(stepCache)}
 	var stars, figures, figure *yaml.Node
 	var formerGoals []*yaml.Node
-	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "figures", "figure", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
+	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "figures", "figure", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly", "faq") {
 		switch f.name {
 		case "id":
 			s.ID = r.id(f.value, "step")
@@ -273,6 +275,8 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 			s.Hides = r.words(f.value, "hides", hideable)
 		case "offers":
 			s.Offers = r.offers(f.value)
+		case "faq":
+			s.FAQ = r.faq(f.value)
 		case "task":
 			r.scalar(f.value, "task", &s.Task)
 		case "figures":
@@ -356,6 +360,20 @@ func (r *fileReader) withGoals(s *Step, list *yaml.Node) *Step {
 	former.watched = former.Goals
 	r.references(former)
 	return former
+}
+
+// faq reads a list of questions, each in the languages of the search.
+func (r *fileReader) faq(n *yaml.Node) (all []FAQ) {
+	for _, item := range r.list(n, "faq") {
+		question := FAQ{}
+		for _, f := range r.fields(item, "faq", languages...) {
+			var text string
+			r.scalar(f.value, "faq: "+f.name, &text)
+			question[f.name] = text
+		}
+		all = append(all, question)
+	}
+	return all
 }
 
 // parts reads what a step shows beside the stage.

@@ -41,6 +41,20 @@ func TestSearchFindsWhatPeopleType(t *testing.T) {
 	}
 }
 
+func TestSearchShowsTheQuestionThatMatched(t *testing.T) {
+	s := embedSite(t, Options{})
+	for lang, want := range map[string][]string{
+		i18n.English: {"Crashes and disks › What survives a restart", "Is a leader still the leader after a reboot?"},
+		i18n.Chinese: {" › ", "leader 重启后还是 leader 吗？"},
+	} {
+		first, _, _ := strings.Cut(results(t, s, lang, "reboot"), "</a>")
+		first = strings.NewReplacer("<mark>", "", "</mark>", "").Replace(first)
+		if !strings.Contains(first, want[0]) || !strings.HasSuffix(first, want[1]) {
+			t.Errorf("%s: the first result is %s", lang, first)
+		}
+	}
+}
+
 func TestSearchTakesAnyInput(t *testing.T) {
 	s := embedSite(t, Options{})
 	if found := results(t, s, i18n.English, "<b>xyzzy"); !strings.Contains(found, "&lt;b&gt;xyzzy") {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
@@ -137,10 +138,14 @@ func (s LessonSection) teaser(p *i18n.Printer) string {
 
 func (d LessonsData) lessonPath(name string) string { return d.Below + "/lessons/" + name }
 
-// kind names what a search result is.
+// kind says where a search result is.
 func (f Found) kind(p *i18n.Printer) string {
+	place := f.Place
 	if f.Term != "" {
-		return p.T("ui.glossary")
+		place = p.T("ui.glossary")
 	}
-	return f.Place
+	if f.Question != "" { // it has taken the title's place
+		return strings.TrimPrefix(place+" › "+f.Title, " › ")
+	}
+	return place
 }

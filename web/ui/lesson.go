@@ -213,8 +213,9 @@ type LessonsData struct {
 }
 
 // Found is a search result: a glossary term, a lesson, a step, or the page at Path. Text is the paragraph that matches best,
-// and Place says where it is. Matches lists the stems to highlight, separated by spaces.
-type Found struct{ Term, Lesson, Step, Title, Text, Place, Path, Matches string }
+// and Place says where it is. Matches lists the stems to highlight, separated by spaces. Question is the one among the
+// result's everyday questions that matches best, if any does.
+type Found struct{ Term, Lesson, Step, Title, Text, Place, Path, Matches, Question string }
 
 func (f Found) path(below string) string {
 	if f.Path != "" {

@@ -102,26 +102,14 @@ func appendChinese(all []token, text string, start, end int) []token {
 }
 
 // Key reduces a name or a question to what it is about, so that "What is a quorum?" and "quorums" have the same key.
-func Key(text string) string { return strings.Join(keyParts(text), "") }
-
-// KeysIn returns the keys of all runs of words in a text.
-func KeysIn(text string) (keys []string) {
-	parts := keyParts(text)
-	for from := range parts {
-		for to := from + 1; to <= len(parts); to++ {
-			keys = append(keys, strings.Join(parts[from:to], ""))
-		}
-	}
-	return keys
-}
-
-func keyParts(text string) (parts []string) {
+func Key(text string) string {
+	var key strings.Builder
 	for _, t := range (stemmer{}).tokens(fillers.ReplaceAllString(text, ",")) {
 		if t.kind == character || t.kind == word && !strings.ContainsFunc(t.term, isHan) {
-			parts = append(parts, t.term)
+			key.WriteString(t.term)
 		}
 	}
-	return parts
+	return key.String()
 }
 
 // A Span is a part of a text that either matches a query or doesn't.

@@ -2,8 +2,6 @@ package lessons
 
 import (
 	"cmp"
-	"maps"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,21 +16,12 @@ import (
 const (
 	maxQueryRunes = 100 // the rest is ignored
 	maxResults    = 12
-	// shortlist is how many of the best documents are ranked again by their best paragraph.
-	shortlist = 40
-	// termRank is the lowest place for the glossary's entry on the only term in a question.
-	termRank = 3
-	// minRarity leaves out the terms that over half of the documents use, such as "leader". It is on the scale of Query.Coverage.
-	minRarity = math.Ln2
 )
 
 // Weights, compared with a word in a paragraph of the course. testdata/questions.txt measures their effect.
 const (
-	titleWeight     = 2
-	contextWeight   = 0.5
-	paragraphWeight = 0.5 // added for having the words together in one paragraph
-	asideWeight     = 0.8
-	setupWeight     = 0.7 // in choosing the paragraph to quote
+	titleWeight   = 2
+	contextWeight = 0.5
 )
 
 // A document is something that search can find, in one language.
@@ -42,15 +31,13 @@ type document struct {
 	paragraphs []paragraph
 	// keywords and context are matched, but never quoted.
 	keywords, context string
-	// isAside marks the lessons outside the course, which are about narrow cases.
-	isAside bool
+	// questions are everyday questions that the document answers, in the same order for every language.
+	questions []string
 }
 
 type paragraph struct {
 	text   string
 	anchor string // overrides the result's step
-	// isSetup marks the description of a situation, which answers less than an explanation does.
-	isSetup bool
 }
 
 // searchIndex has each document once, with the words of both languages, because questions mix them: "leader 挂了怎么办".
@@ -58,7 +45,8 @@ type searchIndex struct {
 	lessons   []*lesson.Lesson
 	documents map[string][]document // by language, in the same order
 	text      *fulltext.Index
-	named     map[string]int // documents by the fulltext.Key of a glossary term
+	questions *fulltext.Index // has an entry for each question, in the order of the documents
+	named     map[string]int  // documents by the fulltext.Key of a glossary term
 }
 
 // searchCache builds the index on the first search, and again after lessons have been reloaded.
@@ -79,6 +67,7 @@ func (c *searchCache) get(all []*lesson.Lesson, hosted bool) *searchIndex {
 // newSearchIndex leaves out the pages that need a shared server unless hosted is set.
 func newSearchIndex(all []*lesson.Lesson, hosted bool) *searchIndex {
 	x := &searchIndex{lessons: all, documents: map[string][]document{}, named: map[string]int{}}
+	faq := siteFAQ()
 	for _, lang := range []string{i18n.English, i18n.Chinese} {
 		p := i18n.For(lang)
 		var terms []document
@@ -91,18 +80,27 @@ func newSearchIndex(all []*lesson.Lesson, hosted bool) *searchIndex {
 			}
 			x.named[fulltext.Key(t.Word)] = i
 		}
-		x.documents[lang] = slices.Concat(terms, pageDocuments(all, p, hosted), essayDocuments(p), lessonDocuments(all, p))
+		site := slices.Concat(terms, pageDocuments(all, p, hosted), essayDocuments(p))
+		for i, d := range site {
+			site[i].questions = questionsIn(faq[cmp.Or(d.Path, "/glossary#"+d.Term)], lang)
+		}
+		x.documents[lang] = append(site, lessonDocuments(all, p)...)
 	}
-	var fields [][]fulltext.Field
+	var fields, questions [][]fulltext.Field
 	for i, d := range x.documents[i18n.English] {
-		fields = append(fields, append(d.fields(), x.documents[i18n.Chinese][i].fields()...))
+		translation := x.documents[i18n.Chinese][i]
+		fields = append(fields, append(d.fields(), translation.fields()...))
+		for n, question := range d.questions {
+			questions = append(questions, []fulltext.Field{{Text: question + "\n" + translation.questions[n], Weight: 1}})
+		}
 	}
-	x.text = fulltext.New(fields)
+	x.text, x.questions = fulltext.New(fields), fulltext.New(questions)
 	return x
 }
 
 func (d document) fields() []fulltext.Field {
-	fields := []fulltext.Field{{Text: d.Title + "\n" + d.keywords, Weight: titleWeight}, {Text: d.context, Weight: contextWeight}}
+	names := strings.Join(append([]string{d.Title, d.keywords}, d.questions...), "\n")
+	fields := []fulltext.Field{{Text: names, Weight: titleWeight}, {Text: d.context, Weight: contextWeight}}
 	for _, p := range d.paragraphs {
 		fields = append(fields, fulltext.Field{Text: p.text, Weight: 1})
 	}
@@ -116,7 +114,7 @@ var (
 	classCode = regexp.MustCompile(`^[A-Z\d]{3}[- ]?[A-Z\d]{3}$`)
 )
 
-// search returns the best results for a question, each with the paragraph that matches it best.
+// search returns the best results for a question. A document scores for its own text and for the best of its questions.
 func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found) {
 	if runes := []rune(question); len(runes) > maxQueryRunes {
 		question = string(runes[:maxQueryRunes])
@@ -129,9 +127,20 @@ func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found
 		documents, translations = translations, documents
 	}
 	q := x.text.Parse(question)
-	scores := q.Scores()
+	scores, matched := q.Scores(), make([]string, len(documents))
+	questionScores := x.questions.Parse(question).Scores()
+	for i, d := range documents {
+		most := 0.0
+		for n, score := range questionScores[:len(d.questions)] {
+			if score > most {
+				most, matched[i] = score, d.questions[n]
+			}
+		}
+		scores[i] += most
+		questionScores = questionScores[len(d.questions):]
+	}
 	if i, ok := x.named[fulltext.Key(question)]; ok {
-		scores[i] = 10 * slices.Max(scores)
+		scores[i], matched[i] = 10*slices.Max(scores), ""
 	}
 	var best []int
 	for i, score := range scores {
@@ -139,69 +148,30 @@ func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found
 			best = append(best, i)
 		}
 	}
-	byScore := func(i, j int) int { return cmp.Compare(scores[j], scores[i]) }
-	slices.SortStableFunc(best, byScore)
-	term, place := -1, termRank
-	if terms := x.termsIn(question); len(terms) > 0 {
-		// A question with several terms is about how they relate, which a lesson answers better than a definition.
-		term, place = terms[0], termRank+min(len(terms)-1, 1)
-	}
-	best = promote(best, term, shortlist)[:min(len(best), shortlist)]
-	quotes := map[int]paragraph{}
-	for _, i := range best {
-		d, translation := documents[i], translations[i]
-		quote, both := d.bestParagraph(q, translation)
-		quotes[i] = quote
-		scores[i] += paragraphWeight * q.Coverage(strings.Join([]string{both, d.Title, d.keywords, translation.Title, translation.keywords}, "\n"))
-		if d.isAside {
-			scores[i] *= asideWeight
-		}
-	}
-	slices.SortStableFunc(best, byScore)
-	for _, i := range promote(best, term, place)[:min(len(best), maxResults)] {
-		f := documents[i].Found
-		f.Text, f.Step, f.Matches = quotes[i].text, cmp.Or(quotes[i].anchor, f.Step), q.Terms()
+	slices.SortStableFunc(best, func(i, j int) int { return cmp.Compare(scores[j], scores[i]) })
+	for _, i := range best[:min(len(best), maxResults)] {
+		f, quote := documents[i].Found, documents[i].bestParagraph(x.text.Parse(question+"\n"+matched[i]), translations[i], matched[i] != "")
+		f.Question, f.Text, f.Step, f.Matches = matched[i], quote.text, cmp.Or(quote.anchor, f.Step), q.Terms()
 		found = append(found, f)
 	}
 	return found
 }
 
-// termsIn returns the glossary's documents for the terms in a question, the rarest first.
-func (x *searchIndex) termsIn(question string) []int {
-	rarity := map[int]float64{}
-	for _, key := range fulltext.KeysIn(question) {
-		if i, ok := x.named[key]; ok {
-			word := x.documents[i18n.English][i].Title
-			rarity[i] = x.text.Parse(word).Coverage(word)
-		}
-	}
-	maps.DeleteFunc(rarity, func(_ int, r float64) bool { return r < minRarity })
-	return slices.SortedFunc(maps.Keys(rarity), func(i, j int) int { return cmp.Or(cmp.Compare(rarity[j], rarity[i]), i-j) })
-}
-
-// promote moves a document up to a place, counted from 1, if it is ranked lower.
-func promote(ranked []int, document, place int) []int {
-	if i := slices.Index(ranked, document); i >= place {
-		return slices.Insert(slices.Delete(ranked, i, i+1), place-1, document)
-	}
-	return ranked
-}
-
-// bestParagraph returns the paragraph that has the most of the query, and its text in both languages.
-func (d document) bestParagraph(q *fulltext.Query, translation document) (best paragraph, both string) {
+// bestParagraph returns the paragraph that has the most of the query, in either language. Below a question, it shouldn't be
+// another question.
+func (d document) bestParagraph(q *fulltext.Query, translation document, isAnswer bool) (best paragraph) {
 	most := -1.0
 	for i, p := range d.paragraphs {
+		if isAnswer && i > 0 && (strings.HasSuffix(p.text, "?") || strings.HasSuffix(p.text, "？")) {
+			continue
+		}
 		text := p.text
 		if len(translation.paragraphs) == len(d.paragraphs) {
 			text += "\n" + translation.paragraphs[i].text
 		}
-		score := q.Coverage(text)
-		if p.isSetup {
-			score *= setupWeight
-		}
-		if score > most {
-			best, both, most = p, text, score
+		if score := q.Coverage(text); score > most {
+			best, most = p, score
 		}
 	}
-	return best, both
+	return best
 }

@@ -22,23 +22,20 @@ const SearchArchive = "search"
 type packedIndex struct {
 	Documents []packedDocument
 	Text      fulltext.Packed
+	Questions fulltext.Packed
 	Names     []string
 	Named     []int
 }
 
-// packedDocument has no context, which only indexing needs.
+// packedDocument has no keywords or context, which only indexing needs.
 type packedDocument struct {
 	Lang       string
 	Found      ui.Found
 	Paragraphs []packedParagraph
-	Keywords   string
-	IsAside    bool
+	Questions  []string
 }
 
-type packedParagraph struct {
-	Text, Anchor string
-	IsSetup      bool
-}
+type packedParagraph struct{ Text, Anchor string }
 
 // ExportSearch returns the gzipped search index of an exported site, so that readers' browsers don't have to parse every lesson.
 func ExportSearch(all []*lesson.Lesson) ([]byte, error) {
@@ -58,15 +55,15 @@ var exportedIndex = sync.OnceValue(func() *searchIndex {
 })
 
 func (x *searchIndex) pack() packedIndex {
-	p := packedIndex{Text: x.text.Pack(), Names: slices.Sorted(maps.Keys(x.named))}
+	p := packedIndex{Text: x.text.Pack(), Questions: x.questions.Pack(), Names: slices.Sorted(maps.Keys(x.named))}
 	for _, name := range p.Names {
 		p.Named = append(p.Named, x.named[name])
 	}
 	for _, lang := range slices.Sorted(maps.Keys(x.documents)) {
 		for _, d := range x.documents[lang] {
-			packed := packedDocument{Lang: lang, Found: d.Found, Keywords: d.keywords, IsAside: d.isAside}
+			packed := packedDocument{Lang: lang, Found: d.Found, Questions: d.questions}
 			for _, one := range d.paragraphs {
-				packed.Paragraphs = append(packed.Paragraphs, packedParagraph{one.text, one.anchor, one.isSetup})
+				packed.Paragraphs = append(packed.Paragraphs, packedParagraph{one.text, one.anchor})
 			}
 			p.Documents = append(p.Documents, packed)
 		}
@@ -75,14 +72,14 @@ func (x *searchIndex) pack() packedIndex {
 }
 
 func (p packedIndex) unpack() *searchIndex {
-	x := &searchIndex{text: p.Text.Unpack(), documents: map[string][]document{}, named: map[string]int{}}
+	x := &searchIndex{text: p.Text.Unpack(), questions: p.Questions.Unpack(), documents: map[string][]document{}, named: map[string]int{}}
 	for i, name := range p.Names {
 		x.named[name] = p.Named[i]
 	}
 	for _, packed := range p.Documents {
-		d := document{Found: packed.Found, keywords: packed.Keywords, isAside: packed.IsAside}
+		d := document{Found: packed.Found, questions: packed.Questions}
 		for _, one := range packed.Paragraphs {
-			d.paragraphs = append(d.paragraphs, paragraph{one.Text, one.Anchor, one.IsSetup})
+			d.paragraphs = append(d.paragraphs, paragraph{one.Text, one.Anchor})
 		}
 		x.documents[packed.Lang] = append(x.documents[packed.Lang], d)
 	}

@@ -19,15 +19,15 @@ func lessonDocuments(all []*lesson.Lesson, p *i18n.Printer) (documents []documen
 			continue
 		}
 		text := l.Text(p.Lang())
-		d := document{Found: ui.Found{Lesson: l.Name, Title: text.Title.Text, Place: p.T("ui.nav.learn")}}
+		d := document{Found: ui.Found{Lesson: l.Name, Title: text.Title.Text, Place: p.T("ui.nav.learn")}, questions: questionsIn(l.FAQ, p.Lang())}
 		if l.Section != nil {
-			d.Place, d.isAside = l.Section.Text(p.Lang()).Title.Text, true
+			d.Place = l.Section.Text(p.Lang()).Title.Text
 		}
 		if p.Lang() == i18n.English { // the list is for all languages, and must count only once
 			d.keywords = strings.Join(l.Keywords, ",")
 		}
-		d.add(strings.Join(text.Summary, " "), paragraph{anchor: "summary"})
-		d.add(text.Description.HTML+"</p>"+text.Intro, paragraph{isSetup: true})
+		d.add(strings.Join(text.Summary, " "), "summary")
+		d.add(text.Description.HTML+"</p>"+text.Intro, "")
 		documents = append(documents, d)
 		for _, s := range l.Steps {
 			documents = append(documents, stepDocument(l, s, p.Lang()))
@@ -39,10 +39,10 @@ func lessonDocuments(all []*lesson.Lesson, p *i18n.Printer) (documents []documen
 // stepDocument omits the headings of a question's answers, most of which are false statements.
 func stepDocument(l *lesson.Lesson, s *lesson.Step, lang string) document {
 	title, text := l.Text(lang).Title.Text, l.Text(lang).Steps[s.ID]
-	d := document{Found: ui.Found{Lesson: l.Name, Step: s.ID, Title: text.Title.Text, Place: title}, context: title, isAside: l.Section != nil}
+	d := document{Found: ui.Found{Lesson: l.Name, Step: s.ID, Title: text.Title.Text, Place: title}, context: title, questions: questionsIn(s.FAQ, lang)}
 	explanation := l.Explanation(s, lang)
-	d.add(explanation, paragraph{})
-	d.add(text.Body, paragraph{isSetup: true})
+	d.add(explanation, "")
+	d.add(text.Body, "")
 	for _, g := range slices.Concat(s.Ask, s.Goals) {
 		if part := text.Parts[g.ID]; part != nil && !strings.Contains(explanation, part.Body) {
 			d.context += "\n" + plainText(part.Body)
@@ -61,7 +61,7 @@ func essayDocuments(p *i18n.Printer) (documents []document) {
 			title, body, _ := strings.Cut(rest, "</h2>")
 			d, section = document{Found: ui.Found{Path: essay.Path + "#" + id, Title: plainText(title), Place: d.Title}}, body
 		}
-		d.add(section, paragraph{})
+		d.add(section, "")
 		documents = append(documents, d)
 	}
 	return documents
@@ -73,15 +73,15 @@ var (
 	blockEnd = regexp.MustCompile(`</(p|li|tr|pre)>`)
 )
 
-// add appends the paragraphs of some HTML, each with the other fields of like. Headings become keywords.
-func (d *document) add(markup string, like paragraph) {
+// add appends the paragraphs of some HTML, which link to anchor if that is set. Headings become keywords.
+func (d *document) add(markup, anchor string) {
 	markup = headings.ReplaceAllStringFunc(markup, func(heading string) string {
 		d.keywords += "\n" + plainText(heading)
 		return ""
 	})
 	for _, block := range blockEnd.Split(markup, -1) {
-		if like.text = plainText(block); like.text != "" {
-			d.paragraphs = append(d.paragraphs, like)
+		if text := plainText(block); text != "" {
+			d.paragraphs = append(d.paragraphs, paragraph{text, anchor})
 		}
 	}
 }

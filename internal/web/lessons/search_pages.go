@@ -81,8 +81,7 @@ func (s sitePage) document(p *i18n.Printer) document {
 			if text := p.T(key); strings.Contains(text, "{") { // it can't be quoted without its values
 				d.context += "\n" + text
 			} else {
-				isLabel := !strings.ContainsAny(text, ".。")
-				d.paragraphs = append(d.paragraphs, paragraph{text: text, isSetup: isLabel})
+				d.paragraphs = append(d.paragraphs, paragraph{text: text})
 			}
 		}
 	}

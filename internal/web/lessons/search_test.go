@@ -7,6 +7,8 @@ import (
 	"sync"
 	"testing"
 
+	"go.yaml.in/yaml/v3"
+
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
@@ -72,13 +74,58 @@ func TestSearchPutsAnExactTermFirst(t *testing.T) {
 	}
 }
 
-func TestSearchOffersTheRarestTermInAQuestion(t *testing.T) {
-	for question, want := range map[string]string{
-		"When does a term begin and end in Raft?": "term", "任期什么时候开始，什么时候结束": "term", "can a leader with a lease still be wrong": "lease",
-	} {
+func TestSearchFindsEachPlaceByItsOwnQuestions(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches for every question")
+	}
+	x := builtInIndex()
+	for _, p := range []*i18n.Printer{english, chinese} {
+		for _, d := range x.documents[p.Lang()] {
+			for _, question := range d.questions {
+				found := x.search(question, p)
+				if !slices.ContainsFunc(found[:min(len(found), 3)], func(f ui.Found) bool {
+					return f.Title == d.Title && (f.Question == question || f.Term != "")
+				}) {
+					t.Errorf("%q doesn't find %s in the top three", question, nameOf(d.Found))
+				}
+			}
+		}
+	}
+}
+
+func TestEveryQuestionHasAPlaceAndBothLanguages(t *testing.T) {
+	var site map[string][]lesson.FAQ
+	if err := yaml.Unmarshal(siteFAQFile, &site); err != nil {
+		t.Fatal(err)
+	}
+	x := builtInIndex()
+	var all []lesson.FAQ
+	for url, questions := range site {
+		all = append(all, questions...)
+		if !slices.ContainsFunc(x.documents[i18n.English], func(d document) bool { return nameOf(d.Found) == url && len(d.questions) == len(questions) }) {
+			t.Errorf("search_faq.yaml names %s, which the search doesn't have", url)
+		}
+	}
+	for _, l := range x.lessons {
+		all = append(all, l.FAQ...)
+		for _, s := range l.Steps {
+			all = append(all, s.FAQ...)
+		}
+	}
+	seen := map[string]bool{}
+	for _, q := range all {
+		if q["en"] == "" || q["zh"] == "" || seen[q["en"]] || seen[q["zh"]] {
+			t.Errorf("%v lacks a language, or appears twice", q)
+		}
+		seen[q["en"]], seen[q["zh"]] = true, true
+	}
+}
+
+func TestSearchAnswersHowALeaderIsChosen(t *testing.T) {
+	for _, question := range []string{"how does raft choose a leader", "how is the leader chosen", "how does leader election work", "How is a leader elected?", "Raft 如何选主"} {
 		found := builtInIndex().search(question, english)
-		if !slices.ContainsFunc(found[:min(len(found), termRank)], func(f ui.Found) bool { return f.Term == want }) {
-			t.Errorf("%q doesn't find the term %s", question, want)
+		if len(found) == 0 || found[0].Lesson != "election" && found[0].Term != "election" && found[0].Path != "/intro#election" {
+			t.Errorf("%q finds %+v", question, found)
 		}
 	}
 }
@@ -152,7 +199,7 @@ func TestSearchFollowsCustomLessons(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		l.Keywords = []string{"giraffe"}
+		l.Keywords, l.Step("elect").FAQ = []string{"giraffe"}, []lesson.FAQ{{"en": "Why a lemur?"}, {"en": "Why a tapir?"}}
 		step := l.Text("en").Steps["elect"]
 		step.Body = "<p>Something else.</p><p>A <em>" + animal + "</em> &amp; its foal.</p>"
 		for _, part := range step.Parts {
@@ -162,11 +209,14 @@ func TestSearchFollowsCustomLessons(t *testing.T) {
 		if cache.get([]*lesson.Lesson{l}, true) != x {
 			t.Error("the index was built twice for the same lessons")
 		}
-		if found := x.search("where are the "+animal+"s?", english); len(found) != 1 || found[0].Step != "elect" || found[0].Text != "A "+animal+" & its foal." {
+		if found := x.search("where are the "+animal+"s?", english); len(found) != 1 || found[0].Step != "elect" || found[0].Question != "" || found[0].Text != "A "+animal+" & its foal." {
 			t.Errorf("%s finds %+v", animal, found)
 		}
 		if found := x.search("giraffe", chinese); len(found) != 1 || found[0].Lesson != l.Name {
 			t.Errorf("a keyword finds %+v", found)
+		}
+		if found := x.search("tapirs", chinese); len(found) != 1 || found[0].Step != "elect" || found[0].Question != "Why a tapir?" {
+			t.Errorf("a question without a translation finds %+v", found)
 		}
 		if found := x.search("wombat", english); len(found) != 1 || strings.Contains(found[0].Text, "wombat") {
 			t.Errorf("a graded task should be found without giving away its solution: %+v", found)

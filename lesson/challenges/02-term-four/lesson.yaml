@@ -1,6 +1,9 @@
 version: 2
 practices: election
 keywords: [election timeout, 选举超时]
+faq:
+  - en: Can a term have no leader?
+    zh: 一个任期可以没有 leader 吗？
 steps:
   - id: fourth
     task: true

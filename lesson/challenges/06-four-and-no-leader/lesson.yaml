@@ -1,6 +1,9 @@
 version: 2
 practices: four-questions
 keywords: [even number, quorum, odd number, 偶数, 奇数]
+faq:
+  - en: What if the cluster splits into two equal halves?
+    zh: 集群被对半分区会怎样？
 steps:
   - id: none
     task: true

@@ -4,6 +4,11 @@ keywords: [split brain, failover, quorum, 脑裂, 故障转移]
 steps:
   # The problem: leaders that don't wait for a majority let the copies drift apart.
   - id: drift
+    faq:
+      - en: What problem does consensus solve?
+        zh: 共识算法解决什么问题？
+      - en: Why do we need Raft at all?
+        zh: 为什么需要 Raft？
     shows: [values]
     hides: [terms, heartbeats, timers, counts, logs]
     start: {engine: 2, seed: 405, servers: 3, config: {preVote: false, broken: commitMajority}, until: 400000}
@@ -54,6 +59,9 @@ steps:
 
   # Somebody has to lead: the cluster chooses by itself.
   - id: one
+    faq:
+      - en: How is the first leader picked when the cluster starts?
+        zh: 集群刚启动时，第一个 leader 是怎么产生的？
     hides: [terms]
     start: {seed: 405, servers: 3, config: {preVote: false}}
     goals:
@@ -72,6 +80,11 @@ steps:
 
   # The leader can die. What do the others do?
   - id: crash
+    faq:
+      - en: What happens when the leader crashes or goes down?
+        zh: leader 宕机（挂了）之后会怎样？
+      - en: How do followers detect that the leader has failed?
+        zh: follower 如何发现 leader 故障？
     figures: {timers: {kind: timers, before: 150ms, span: 500ms}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     ask:
@@ -111,6 +124,9 @@ steps:
 
   # The challenge: two leaders at one time.
   - id: two
+    faq:
+      - en: Does an isolated leader know that it has been replaced?
+        zh: 被隔离的 leader 知道自己已被取代吗？
     hides: [heartbeats, timers]
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     goals:
@@ -136,6 +152,11 @@ steps:
 
   # What the old leader is worth. It has an entry whose client has given up: one that still waited would ask the new leader, too.
   - id: powerless
+    faq:
+      - en: Can a leader in the minority partition still accept writes?
+        zh: 少数派分区里的旧 leader 还能写入吗？
+      - en: What happens to the old leader's writes when the partition heals?
+        zh: 网络分区恢复后，旧 leader 的数据怎么处理？
     shows: [logs]
     hides: [heartbeats, timers, clients]
     start:
@@ -231,6 +252,9 @@ steps:
 
   # Five servers keep working without two of them.
   - id: survive
+    faq:
+      - en: Does a five-node cluster keep working with two nodes down?
+        zh: 五个节点挂了两个还能工作吗？
     task: true
     offers: [crash, write]
     hides: [heartbeats]

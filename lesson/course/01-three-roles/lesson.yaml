@@ -1,9 +1,15 @@
 version: 2
 part: elections
 keywords: [states, redirect, strong leader, 状态, 重定向, 强领导者]
+faq:
+  - en: What are the roles or states of a server, and how do they change?
+    zh: 节点有哪几种角色（状态），如何转换？
 steps:
   # A follower does nothing but wait.
   - id: follower
+    faq:
+      - en: What does a follower do, and when does it become a candidate?
+        zh: follower 做什么，什么时候变成候选人？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
@@ -31,6 +37,13 @@ steps:
 
   # A candidate asks, and there are three ways out.
   - id: candidate
+    faq:
+      - en: When does a leader step down and become a follower?
+        zh: leader 什么时候会退位变成 follower？
+      - en: What happens to a candidate that loses the election?
+        zh: 候选人选举失败后会怎样？
+      - en: What does a leader do when it receives a vote request with a higher term?
+        zh: leader 收到任期更高的投票请求会怎么做？
     shows: [roles]
     hides: [heartbeats]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
@@ -63,6 +76,11 @@ steps:
 
   # The leader's sign of life is the same message that carries entries.
   - id: leader
+    faq:
+      - en: What are heartbeats for, and how often are they sent?
+        zh: 心跳有什么作用，多久发一次？
+      - en: Is a heartbeat just an empty AppendEntries?
+        zh: 心跳和 AppendEntries 有什么区别？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 255000}
     ask:
@@ -100,6 +118,13 @@ steps:
 
   # Entries flow one way: from the leader.
   - id: strong
+    faq:
+      - en: What happens if a client sends a write to a follower?
+        zh: 客户端把写请求发给 follower 会怎样？
+      - en: Why must all writes go through the leader?
+        zh: 为什么所有写请求都要经过 leader？
+      - en: What does strong leader mean?
+        zh: 强领导者是什么意思？
     shows: [logs, roles]
     hides: [heartbeats, timers]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
@@ -158,6 +183,11 @@ steps:
 
   # Each role waits for something of its own.
   - id: waits
+    faq:
+      - en: What if only one follower can't reach the leader?
+        zh: 只有一个 follower 连不上 leader 会怎样？
+      - en: Why did an election start although the leader is alive?
+        zh: leader 还活着，为什么会重新选举？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:

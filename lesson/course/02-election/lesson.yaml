@@ -1,9 +1,17 @@
 version: 2
 part: elections
 keywords: [leader election, RequestVote, election timeout, 领导者选举, 选主, 选举超时, 法定人数]
+faq:
+  - en: How does Raft choose a leader?
+    zh: Raft 是怎么选主的？
 steps:
   # Three random timers; the shortest asks first.
   - id: first
+    faq:
+      - en: Which server starts an election, and what triggers it?
+        zh: 什么时候触发选举，由谁发起？
+      - en: What is the election timeout?
+        zh: 选举超时时间是什么？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
@@ -32,6 +40,13 @@ steps:
 
   # What a candidate does at once: next term, own vote, RequestVote.
   - id: campaign
+    faq:
+      - en: Does a candidate vote for itself?
+        zh: 候选人会给自己投票吗？
+      - en: When does the term increase?
+        zh: 任期什么时候增加？
+      - en: What is votedFor, and when is it reset?
+        zh: votedFor 是什么，什么时候清空？
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 150100}
     goals:
       - id: next-term
@@ -65,6 +80,11 @@ steps:
 
   # How many votes are enough?
   - id: majority
+    faq:
+      - en: How many votes does a candidate need to win?
+        zh: 候选人需要多少票才能当选？
+      - en: How do the other servers find out who won the election?
+        zh: 其他节点怎么知道谁当选了 leader？
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 152000}
     ask:
       - id: one
@@ -101,6 +121,13 @@ steps:
 
   # A majority of all servers, not of those that run.
   - id: online
+    faq:
+      - en: Is the majority counted over all servers or only the live ones?
+        zh: 多数派是按全部节点算，还是按存活节点算？
+      - en: Can a leader be elected when most servers are down?
+        zh: 超过半数节点宕机，还能选出 leader 吗？
+      - en: Why does Raft need a majority, more than half?
+        zh: 为什么需要过半（多数派）同意？
     hides: [timers]
     figures:
       overlap: {kind: majorities}
@@ -151,6 +178,9 @@ steps:
 
   # Heartbeats keep the others quiet.
   - id: quiet
+    faq:
+      - en: How long does a term last, and how long does a leader stay leader?
+        zh: 一个任期有多长，leader 会一直当下去吗？
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 185000}
     ask:
       - id: rest

@@ -4,6 +4,11 @@ keywords: [randomized timeout, election safety, RPC, 平票, 选票瓜分, 随�
 steps:
   # Question 1: how do servers talk?
   - id: talk
+    faq:
+      - en: Which RPCs or message types does Raft use?
+        zh: Raft 有哪几种 RPC（消息）？
+      - en: What do RequestVote and AppendEntries do?
+        zh: RequestVote 和 AppendEntries 分别做什么？
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
       - id: two-kinds
@@ -43,6 +48,13 @@ steps:
 
   # Question 2: what is a term?
   - id: term
+    faq:
+      - en: What happens when an old leader comes back after a pause?
+        zh: 旧 leader 恢复后重新加入会怎样？
+      - en: What does a server do with a message from a lower or higher term?
+        zh: 收到任期更小或更大的消息怎么处理？
+      - en: Does Raft need synchronized clocks?
+        zh: Raft 依赖时钟同步吗？
     hides: [heartbeats]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:
@@ -86,6 +98,11 @@ steps:
 
   # Question 3, first half: one vote a term.
   - id: once
+    faq:
+      - en: What if two candidates start an election at the same time?
+        zh: 两个候选人同时发起选举会怎样？
+      - en: Can a server vote twice or change its vote in one term?
+        zh: 一个节点在同一任期能投两次票吗？
     hides: [timers]
     start: {seed: 12, servers: 3, config: {preVote: false}, until: 238000}
     ask:
@@ -124,6 +141,11 @@ steps:
 
   # Question 3, second half: not for a log that is behind.
   - id: newer
+    faq:
+      - en: Can a server with a stale log become the leader?
+        zh: 日志落后的节点能成为 leader 吗？
+      - en: Does the candidate with the highest term always win?
+        zh: 任期最大的候选人一定会当选吗？
     shows: [logs]
     hides: [heartbeats, timers]
     start:
@@ -183,6 +205,13 @@ steps:
 
   # Question 4: why random?
   - id: split
+    faq:
+      - en: What happens when the vote is tied?
+        zh: 选举平票（选票被瓜分）怎么办？
+      - en: Why are election timeouts randomized?
+        zh: 为什么选举超时时间是随机的？
+      - en: Can split votes repeat forever?
+        zh: 会不会一直选不出 leader？
     figures: {timers: {kind: timers, span: 600ms}}
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
@@ -224,6 +253,11 @@ steps:
 
   # The answer to lesson 0.
   - id: answer
+    faq:
+      - en: Can there be two leaders at the same time?
+        zh: 会不会同时出现两个 leader？
+      - en: How does Raft ensure only one leader per term?
+        zh: 如何保证一个任期只有一个 leader？
     hides: [heartbeats, timers]
     figures: {overlap: {kind: majorities}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}

@@ -4,6 +4,15 @@ keywords: [log replication, AppendEntries, commit index, matchIndex, state machi
 steps:
   # From a client's command to its answer. S3's line is slow, so that one can see who was needed.
   - id: command
+    faq:
+      - en: When is an entry committed?
+        zh: 日志什么时候算提交？
+      - en: When does the leader reply to the client?
+        zh: leader 什么时候给客户端返回成功？
+      - en: Does the leader wait for all followers?
+        zh: leader 需要等所有 follower 都确认吗？
+      - en: What are the steps of a write request?
+        zh: 一次写请求的完整流程是什么？
     shows: [logs, values]
     start:
       seed: 8
@@ -70,6 +79,13 @@ steps:
 
   # The leader knows first. What is promised when it does not tell any more?
   - id: promise
+    faq:
+      - en: How do followers learn that an entry is committed?
+        zh: follower 怎么知道日志已经提交？
+      - en: When does a follower apply an entry to its state machine?
+        zh: follower 什么时候把日志应用到状态机？
+      - en: What if the leader commits and crashes before telling the followers?
+        zh: leader 提交后还没通知 follower 就宕机了怎么办？
     shows: [logs, values]
     start:
       seed: 8
@@ -125,6 +141,9 @@ steps:
 
   # Replicated is not committed; and a majority is not one of those that run.
   - id: online
+    faq:
+      - en: What happens to a write that can't reach a majority?
+        zh: 写入没有得到多数节点确认会怎样？
     shows: [logs]
     figures:
       overlap: {kind: majorities, first: {entry: 2}, second: {label: votes}}
@@ -187,6 +206,11 @@ steps:
 
   # The commit index is the median of the matchIndex values. S3's reply about entry 4 was lost, and the next one is in flight.
   - id: match
+    faq:
+      - en: What is the difference between nextIndex and matchIndex, and why have both?
+        zh: nextIndex 和 matchIndex 有什么区别，为什么两个都需要？
+      - en: How does the leader advance commitIndex?
+        zh: leader 如何更新 commitIndex？
     shows: [logs]
     hides: [messages, clients, counts]
     figures:
@@ -231,6 +255,11 @@ steps:
 
   # A crash takes the memory, not the disk.
   - id: crash
+    faq:
+      - en: How is the state machine rebuilt after a restart?
+        zh: 重启后状态机如何恢复？
+      - en: What happens if all servers crash or lose power at once?
+        zh: 所有节点同时宕机或断电会怎样？
     hides: [forgotten]
     shows: [logs, values]
     start:
@@ -309,6 +338,11 @@ steps:
 
   # The answer gets lost, the write does not.
   - id: answer
+    faq:
+      - en: Did my write fail if the request timed out?
+        zh: 请求超时，写入到底成功还是失败？
+      - en: What if the reply to the client is lost?
+        zh: 给客户端的响应丢失了怎么办？
     shows: [logs]
     hides: [heartbeats]
     figures:
@@ -370,6 +404,9 @@ steps:
 
   # Stored is not committed.
   - id: stall
+    faq:
+      - en: Can a write that timed out or failed still be committed later?
+        zh: 超时或失败的写入之后还会被提交吗？
     task: true
     shows: [logs]
     offers: [crash, partition, write]

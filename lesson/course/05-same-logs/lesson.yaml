@@ -4,6 +4,13 @@ keywords: [log matching, consistency check, nextIndex, truncate, backtracking, F
 steps:
   # The consistency check: AppendEntries names the entry before its own.
   - id: gap
+    faq:
+      - en: How does a follower that was down or missed entries catch up?
+        zh: follower 宕机恢复或日志落后，如何追上 leader？
+      - en: What are prevLogIndex and prevLogTerm for?
+        zh: prevLogIndex 和 prevLogTerm 有什么用？
+      - en: What does the leader do when a follower rejects AppendEntries?
+        zh: follower 拒绝 AppendEntries 后，leader 怎么办？
     shows: [logs]
     hides: [clients]
     start:
@@ -66,6 +73,13 @@ steps:
 
   # Conflicting entries: the leader's log is the one that counts.
   - id: conflict
+    faq:
+      - en: How are conflicting or inconsistent logs resolved?
+        zh: 日志冲突或不一致如何解决？
+      - en: When does a follower delete or truncate log entries?
+        zh: follower 什么时候会删除（截断）日志？
+      - en: Does a leader ever overwrite its own log?
+        zh: leader 会覆盖或删除自己的日志吗？
     shows: [logs]
     start:
       seed: 8
@@ -147,6 +161,9 @@ steps:
 
   # Figure 7 of the paper: how far back? One refusal is enough.
   - id: far-back
+    faq:
+      - en: How can the leader back up nextIndex faster than one entry at a time?
+        zh: nextIndex 如何快速回退？
     shows: [logs]
     hides: [forgotten] # solid entries would show where the logs agree
     figures:
@@ -242,6 +259,11 @@ steps:
 
   # An entry that nobody has promised may be lost, or not. Two branches.
   - id: two-fates
+    faq:
+      - en: What happens to uncommitted entries when the leader changes?
+        zh: leader 切换后，未提交的日志怎么处理？
+      - en: What if the leader crashes after replicating an entry to only a minority?
+        zh: 日志只复制到少数节点，leader 就宕机了怎么办？
     shows: [logs]
     task: true
     offers: [timeout]
@@ -303,6 +325,11 @@ steps:
 
   # One copy more, and it can't be lost any more.
   - id: never
+    faq:
+      - en: What if the leader crashes after replicating to a majority but before committing?
+        zh: 日志已复制到多数节点，leader 提交前宕机了怎么办？
+      - en: Can a committed entry be lost, overwritten or rolled back?
+        zh: 已提交的日志会丢失、被覆盖或回滚吗？
     shows: [logs]
     figures:
       story: {kind: storyboard, entry: 2, term: 1}

@@ -4,6 +4,13 @@ keywords: [election restriction, 选举限制]
 steps:
   # The longest log does not win.
   - id: longest
+    faq:
+      - en: What does up to date mean when comparing two logs?
+        zh: 如何比较两个日志谁更新？
+      - en: Why doesn't the longest log win the election?
+        zh: 为什么不是日志最长的节点当选？
+      - en: What is the election restriction, and why send lastLogIndex and lastLogTerm?
+        zh: 选举限制是什么，为什么要带上 lastLogIndex 和 lastLogTerm？
     shows: [logs]
     figures:
       story: {kind: storyboard}
@@ -79,6 +86,11 @@ steps:
 
   # Nor does it have to be the newest of all: a majority must not be newer.
   - id: new-enough
+    faq:
+      - en: Must the leader have the newest log of all servers?
+        zh: leader 的日志一定是最新最全的吗？
+      - en: Which servers can be elected leader?
+        zh: 哪些节点有资格成为 leader？
     shows: [logs]
     figures:
       story: {kind: storyboard, from: 3}

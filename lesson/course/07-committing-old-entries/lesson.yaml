@@ -1,6 +1,9 @@
 version: 2
 part: safety
 keywords: [Figure 8, commit rule, previous term, prior term, leader completeness, 图 8, 提交规则, 之前任期, 领导者完整性]
+faq:
+  - en: What does Figure 8 (section 5.4.2) of the paper mean?
+    zh: 论文图 8（Figure 8）说明了什么问题？
 steps:
   # Figure 8 of the paper, (a) and (b). The client waits long enough not to add entries by retrying.
   - id: two-leaders
@@ -51,6 +54,11 @@ steps:
 
   # Figure 8 of the paper, (c): an old entry on a majority is not committed.
   - id: old-entry
+    faq:
+      - en: Why can't a leader commit entries from previous terms by counting replicas?
+        zh: 为什么 leader 不能直接提交之前任期的日志？
+      - en: How do entries from an earlier term get committed?
+        zh: 之前任期的日志是怎么被提交的？
     shows: [logs]
     hides: [clients]
     figures:
@@ -146,6 +154,9 @@ steps:
 
   # Figure 8, (d) and (e): two endings, on two branches.
   - id: endings
+    faq:
+      - en: Can an entry that is stored on a majority still be overwritten?
+        zh: 已复制到多数节点的日志还会被覆盖吗？
     shows: [logs]
     hides: [messages, clients]
     figures:
@@ -205,6 +216,11 @@ steps:
 
   # The safety argument of §5.4.3. S3 is the one server that is in both majorities.
   - id: complete
+    faq:
+      - en: Why does a new leader always have all committed entries?
+        zh: 为什么新 leader 一定包含所有已提交的日志？
+      - en: How is Leader Completeness proved?
+        zh: 如何证明领导者完整性？
     shows: [logs]
     hides: [messages, clients]
     figures:
@@ -257,6 +273,9 @@ steps:
 
   # What if the rule were broken?
   - id: without
+    faq:
+      - en: What is State Machine Safety?
+        zh: 什么是状态机安全性？
     shows: [logs]
     task: true
     offers: [rules, crash, timeout]

@@ -4,6 +4,15 @@ keywords: [persistence, votedFor, data loss, 持久化, 磁盘丢失, 数据丢�
 steps:
   # A leader that comes back at once.
   - id: back
+    faq:
+      - en: Which state must be persisted to disk, and which is volatile?
+        zh: 哪些状态需要持久化？
+      - en: What happens when a crashed server restarts?
+        zh: 节点宕机重启后会怎样？
+      - en: Is a leader still the leader after a reboot?
+        zh: leader 重启后还是 leader 吗？
+      - en: Why isn't commitIndex persisted? Why is it volatile?
+        zh: commitIndex 为什么不需要持久化？
     shows: [logs, values, roles]
     hides: [heartbeats, timers, forgotten]
     start:
@@ -60,6 +69,9 @@ steps:
 
   # A vote is a promise, too.
   - id: vote
+    faq:
+      - en: Why must votedFor and currentTerm be persisted?
+        zh: 为什么 votedFor 和 currentTerm 需要持久化？
     hides: [timers]
     start:
       engine: 2
@@ -118,6 +130,11 @@ steps:
 
   # A server that has lost its disk must not rejoin under its old name.
   - id: empty-disk
+    faq:
+      - en: What if a server loses its disk or its data is wiped?
+        zh: 节点磁盘损坏、数据丢失怎么办？
+      - en: Can Raft run in memory, without persistent storage?
+        zh: Raft 可以不持久化，只放在内存里吗？
     shows: [logs]
     figures: {overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}}
     hides: [heartbeats, timers, forgotten]

@@ -4,6 +4,9 @@ keywords: [persistence, durability, fsync, acknowledgment, data loss, 持久化,
 steps:
   # An answer waits for the disk. S3 is down, so that S2's answer counts; S2's disk is slow, so that one sees the wait.
   - id: i-have-it
+    faq:
+      - en: Must a follower fsync to disk before it acknowledges?
+        zh: follower 必须先落盘（刷盘）再回复吗？
     shows: [logs]
     hides: [heartbeats, timers, forgotten]
     start: &two-left
@@ -62,6 +65,11 @@ steps:
 
   # What was in memory alone is gone, and nobody had counted on it.
   - id: in-between
+    faq:
+      - en: What if a server crashes in the middle of a disk write?
+        zh: 写磁盘写到一半宕机会怎样？
+      - en: Does the leader keep retrying when a follower doesn't respond?
+        zh: follower 没有响应，leader 会一直重试吗？
     shows: [logs]
     hides: [heartbeats, timers, forgotten]
     start:

@@ -4,6 +4,9 @@ keywords: [idempotent, session, linearizability, ReadIndex, stale read, 幂等, 
 steps:
   # The leader that a client knows is gone.
   - id: who
+    faq:
+      - en: How does a client find the leader?
+        zh: 客户端怎么找到 leader？
     hides: [heartbeats, timers]
     figures:
       history: {kind: history}
@@ -60,6 +63,11 @@ steps:
 
   # Asked twice, done once, even after somebody else's write.
   - id: once
+    faq:
+      - en: How does Raft avoid executing a retried request twice?
+        zh: 客户端重试时，如何避免命令重复执行？
+      - en: How are duplicates detected, for exactly-once or idempotent writes?
+        zh: 如何去重，保证幂等（恰好一次）？
     hides: [heartbeats, timers]
     figure: history
     figures:
@@ -117,6 +125,15 @@ steps:
 
   # A read by index: a majority confirms that the leader still leads.
   - id: index
+    faq:
+      - en: How are read-only requests handled? Do reads go through the log?
+        zh: 读请求是怎么处理的，需要写日志吗？
+      - en: How does ReadIndex give linearizable reads?
+        zh: 如何用 ReadIndex 实现线性一致读？
+      - en: Why must the leader contact a majority before a read?
+        zh: 为什么 leader 读之前要向多数派确认？
+      - en: Is Raft strongly consistent or eventually consistent?
+        zh: Raft 是强一致性还是最终一致性？
     hides: [timers]
     figures:
       history: {kind: history}
@@ -183,6 +200,11 @@ steps:
 
   # A read by lease, and how long it holds without the others.
   - id: lease
+    faq:
+      - en: How do leader leases make reads faster?
+        zh: 租约读（Lease Read）的原理是什么？
+      - en: What is the difference between ReadIndex and lease reads?
+        zh: ReadIndex 和 Lease Read 有什么区别？
     hides: [timers]
     figure: lease
     figures:
@@ -250,6 +272,9 @@ steps:
 
   # The old leader can't confirm anything.
   - id: old-leader
+    faq:
+      - en: Can a client read stale data from an old leader?
+        zh: 客户端会从旧 leader 读到过期数据（脏读）吗？
     hides: [messages, timers]
     figures:
       history: {kind: history, last: 2}

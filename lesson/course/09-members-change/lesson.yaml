@@ -1,9 +1,17 @@
 version: 2
 part: operations
 keywords: [reconfiguration, add server, remove server, learner, single-server change, 配置变更, 增减节点, 扩容, 缩容, 学习者, 单步变更]
+faq:
+  - en: How do membership or configuration changes work?
+    zh: 成员变更（配置变更）是怎么做的？
 steps:
   # A new server first catches up, then gets a vote.
   - id: join
+    faq:
+      - en: How do I add a new node to a running cluster?
+        zh: 如何给集群添加新节点（扩容）？
+      - en: Why does a new server join as a non-voting learner?
+        zh: 新节点为什么先作为 learner 加入？
     shows: [logs, members]
     hides: [heartbeats, clients]
     start:
@@ -58,6 +66,9 @@ steps:
 
   # The leader itself is to go. It leads until the others can do without it.
   - id: leaves
+    faq:
+      - en: What happens when the leader is removed from the cluster?
+        zh: 把 leader 从集群中移除会怎样？
     shows: [logs, members]
     hides: [heartbeats]
     start:
@@ -105,6 +116,11 @@ steps:
 
   # Two changes at once: old and new majorities that share nobody.
   - id: two-at-once
+    faq:
+      - en: Why change only one server at a time?
+        zh: 为什么一次只能变更一个节点（单步变更）？
+      - en: How can a membership change cause two leaders?
+        zh: 成员变更为什么会导致脑裂？
     shows: [logs, members]
     hides: [messages]
     figures:
@@ -184,6 +200,9 @@ steps:
 
   # The same change through a joint configuration: both majorities have to agree.
   - id: joint
+    faq:
+      - en: How does joint consensus work?
+        zh: 联合共识（joint consensus）的原理是什么？
     shows: [logs, members]
     hides: [messages]
     figures:
@@ -246,6 +265,11 @@ steps:
 
   # Dead voters still count toward the majority until they are removed.
   - id: shrink
+    faq:
+      - en: How do I remove or replace a dead node?
+        zh: 如何移除或替换故障节点（缩容）？
+      - en: Does the quorum shrink automatically when a server dies?
+        zh: 节点宕机后，多数派会自动变小吗？
     task: true
     shows: [logs, members]
     offers: [members, crash, write]

@@ -1,6 +1,9 @@
 version: 2
 part: operations
 keywords: [single-server change, Ongaro, no-op, 单步变更]
+faq:
+  - en: Is a single-server membership change safe? What was the bug?
+    zh: 单节点成员变更有什么问题（bug）？
 steps:
   # How the cluster of the next step comes about: a change that only two servers know of.
   - id: unfinished
@@ -176,6 +179,9 @@ steps:
 
   # The same moment with the rule of 2015.
   - id: own-entry-first
+    faq:
+      - en: Why must a leader commit an entry before it changes the configuration?
+        zh: 为什么 leader 要先提交一条日志才能变更成员？
     shows: [logs, members]
     hides: [messages, clients]
     figures:

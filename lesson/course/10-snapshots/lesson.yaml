@@ -1,9 +1,19 @@
 version: 2
 part: operations
 keywords: [log compaction, InstallSnapshot, lastIncludedIndex, checkpoint, slow follower, 日志压缩, 安装快照, 检查点, 落后的跟随者]
+faq:
+  - en: What does a snapshot contain?
+    zh: 快照里包含哪些内容？
 steps:
   # A snapshot stands for the entries up to it: the state in place of its history.
   - id: shorter
+    faq:
+      - en: Does the log grow forever? How are old entries deleted?
+        zh: 日志无限增长怎么办，如何清理？
+      - en: How do snapshots and log compaction work?
+        zh: 快照和日志压缩的原理是什么？
+      - en: "Who takes a snapshot: the leader or every server?"
+        zh: 快照由 leader 还是每个节点自己生成？
     shows: [logs, values]
     hides: [heartbeats, timers, clients]
     start:
@@ -55,6 +65,9 @@ steps:
 
   # Only what is applied can be in a snapshot; the rest stays in the log.
   - id: applied
+    faq:
+      - en: Can a snapshot include uncommitted entries?
+        zh: 快照可以包含未提交的日志吗？
     shows: [logs, values]
     hides: [heartbeats, timers, clients]
     start:
@@ -108,6 +121,9 @@ steps:
 
   # The snapshot knows the index and the term of its last entry: the consistency check goes on.
   - id: seam
+    faq:
+      - en: Why does a snapshot store lastIncludedIndex and lastIncludedTerm?
+        zh: 快照为什么要记录 lastIncludedIndex 和 lastIncludedTerm？
     shows: [logs]
     hides: [heartbeats, timers]
     start:
@@ -149,6 +165,11 @@ steps:
 
   # Away too long: the entries that S3 lacks are gone. Another leader may still have them.
   - id: away
+    faq:
+      - en: When does the leader send InstallSnapshot?
+        zh: leader 什么时候发送快照（InstallSnapshot）？
+      - en: What if a follower is too far behind and the entries it needs were compacted?
+        zh: follower 落后太多，需要的日志已被删除怎么办？
     shows: [logs, values]
     hides: [heartbeats, timers, clients, forgotten]
     start:

@@ -4,6 +4,11 @@ keywords: [partial partition, asymmetric partition, disruptive server, 预投票
 steps:
   # A server rejoins with a high term and deposes a healthy leader.
   - id: returns
+    faq:
+      - en: What happens when a partitioned follower rejoins with a higher term?
+        zh: 被隔离的节点带着更大的任期重新加入会怎样？
+      - en: Why does the term of an isolated server keep increasing?
+        zh: 网络分区中的节点，任期为什么不断增大？
     hides: [messages, timers, clients]
     figure: terms
     figures:
@@ -57,6 +62,11 @@ steps:
 
   # One direction of one link, without PreVote and with it: two branches.
   - id: one-way
+    faq:
+      - en: What is PreVote, and what problem does it solve?
+        zh: 预投票（PreVote）解决什么问题？
+      - en: How does Raft handle an asymmetric, one-way network failure?
+        zh: 非对称（单向）网络分区怎么处理？
     hides: [messages, timers]
     figures:
       terms: {kind: timers, mark: outages, before: 100ms, span: 700ms}
@@ -104,6 +114,11 @@ steps:
 
   # A leader that can speak and hears nothing: CheckQuorum off and on, two branches.
   - id: deaf
+    faq:
+      - en: Does a leader step down when it loses contact with the majority?
+        zh: leader 联系不上多数节点时会主动退位吗？
+      - en: What if the leader can send but can't receive?
+        zh: leader 能发消息却收不到消息会怎样？
     hides: [timers, counts]
     figures:
       client: {kind: history}
@@ -170,6 +185,9 @@ steps:
 
   # CheckQuorum alone does not stop the server that comes back; PreVote does.
   - id: both
+    faq:
+      - en: Do I need both PreVote and CheckQuorum? What is leader stickiness?
+        zh: PreVote 和 CheckQuorum 都需要开启吗？
     hides: [messages, timers, clients]
     figure: terms
     figures:
@@ -226,6 +244,9 @@ steps:
 
   # The leader stops sending to a removed server, which never learns of its removal (dissertation, §4.2.3).
   - id: removed
+    faq:
+      - en: Can a removed server disrupt the cluster?
+        zh: 被移除的节点会干扰集群吗？
     hides: [messages, timers, clients]
     figures:
       terms: {kind: timers, mark: outages, span: 750ms}
@@ -281,6 +302,9 @@ steps:
 
   # The "constrained election" of the Omni-Paxos authors: only S2 reaches a majority, and its log is behind.
   - id: partial
+    faq:
+      - en: Can Raft get stuck without a leader in a partial partition?
+        zh: 部分网络分区时，Raft 会卡住选不出 leader 吗？
     hides: [messages, timers, clients]
     figures:
       reach: {kind: reach}

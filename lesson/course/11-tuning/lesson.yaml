@@ -4,6 +4,9 @@ keywords: [experiment, performance, cluster size, slow disk, multi-region, leade
 # lesson/tuning_test.go checks the figures and the right answers against the experiments.
 steps:
   - id: spread
+    faq:
+      - en: How wide should the random timeout range be?
+        zh: 随机超时的范围应该多大？
     start: {engine: 2, seed: 8, servers: 5, until: 400ms}
     experiment:
       name: downtime
@@ -54,6 +57,11 @@ steps:
           - {wait: 3s}
 
   - id: floor
+    faq:
+      - en: How should I choose the election timeout?
+        zh: 选举超时应该设置多少？
+      - en: What happens if the election timeout is too short?
+        zh: 选举超时太短会怎样？
     start: {engine: 2, seed: 8, servers: 5, config: {latency: 20ms, jitter: 20ms}, until: 600ms}
     experiment:
       name: downtime
@@ -63,6 +71,9 @@ steps:
     ask: [{id: third}, {id: little}, {id: longer, right: true}]
 
   - id: disks
+    faq:
+      - en: Why does a slow disk cause frequent leader elections?
+        zh: 磁盘慢为什么会导致频繁选举（切主）？
     start: {engine: 2, seed: 8, servers: 5, config: {waitForDisk: true}, until: 400ms}
     experiment:
       name: downtime
@@ -72,6 +83,9 @@ steps:
     ask: [{id: shorter, right: true}, {id: same}, {id: longer}]
 
   - id: size
+    faq:
+      - en: Does adding more nodes make the cluster slower or faster?
+        zh: 节点越多，性能越好还是越差？
     start: {engine: 2, seed: 8, servers: 5, until: 400ms}
     experiment:
       name: commit-latency
@@ -82,6 +96,9 @@ steps:
       - {id: falls, sketch: [9, 5, 3, 2]}
 
   - id: slow
+    faq:
+      - en: Does one slow follower slow down writes?
+        zh: 一个慢节点会拖慢写入吗？
     start: {engine: 2, seed: 8, servers: 5, until: 400ms}
     experiment:
       name: commit-latency
@@ -95,6 +112,9 @@ steps:
 
   # The links have the round-trip times of the regions experiment.
   - id: regions
+    faq:
+      - en: How does Raft perform across data centers or regions?
+        zh: 跨机房、跨地域部署的延迟是多少？
     figure: replies
     figures:
       distances: {kind: map, alone: true, blind: true, places: &five [west-us, east-us, west-europe, southeast-asia, japan-east]}
@@ -132,6 +152,9 @@ steps:
       - {id: regions, start: {engine: 2, seed: 8, servers: 5, until: 400ms}}
 
   - id: placement
+    faq:
+      - en: Where should the leader be placed?
+        zh: leader 应该放在哪个机房？
     figure: leader
     figures:
       client: {kind: map, alone: true, movable: true, client: S3, places: *five}

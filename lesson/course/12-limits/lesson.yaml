@@ -1,9 +1,15 @@
 version: 2
 part: beyond
 keywords: [validity, termination, total order broadcast, atomic broadcast, 全序广播, 2f+1, fault tolerance, etcd cluster size, Consul cluster size, even number, odd number, add a fourth server, 4 servers, six servers, 8 servers, only half left, 集群规模, 偶数, 奇数, Byzantine, 2PC, 拜占庭]
+faq:
+  - en: What are the limitations of Raft?
+    zh: Raft 有哪些缺点和局限？
 steps:
   # S1 is cut off with x = A in its log, and the others have decided x = B. The first client retries after the network heals.
   - id: meaning
+    faq:
+      - en: What does consensus mean, and how does it relate to atomic broadcast?
+        zh: 什么是共识，它和原子广播有什么关系？
     hides: [messages, timers, counts]
     shows: [logs]
     figure: one
@@ -54,6 +60,13 @@ steps:
 
   # Four servers tolerate no more crashes than three.
   - id: how-many
+    faq:
+      - en: How many node failures can a cluster tolerate?
+        zh: 集群最多能容忍几个节点故障？
+      - en: Why use an odd number of nodes? Does an even number work?
+        zh: 为什么节点数是奇数，偶数可以吗？
+      - en: What is the minimum number of nodes? Are two enough?
+        zh: 最少需要几个节点，两个节点可以吗？
     hides: [messages, timers]
     figures:
       sizes: {kind: tolerance, alone: true}
@@ -95,6 +108,9 @@ steps:
 
   # Two servers think they lead, and only one can commit.
   - id: split-brain
+    faq:
+      - en: How does Raft prevent split brain?
+        zh: Raft 如何避免（解决）脑裂？
     hides: [messages, timers]
     figures:
       sides: {kind: majorities, first: {entry: 2, of: S1}, second: {entry: 3, of: S3}}
@@ -139,6 +155,9 @@ steps:
 
   # After a power failure, each server rebuilds its state from the same log.
   - id: deterministic
+    faq:
+      - en: Can commands use the current time or random numbers?
+        zh: 命令里可以用当前时间或随机数吗？
     hides: [messages, timers, clients, forgotten]
     shows: [logs, values]
     start:
@@ -178,6 +197,11 @@ steps:
 
   # The rule is off on every server, but only S2 gets to vote, so S2 is the one faulty server.
   - id: byzantine
+    faq:
+      - en: Can Raft tolerate malicious or lying nodes?
+        zh: Raft 能容忍恶意节点（拜占庭错误）吗？
+      - en: How does Raft differ from PBFT?
+        zh: Raft 和 PBFT 有什么区别？
     hides: [messages, timers, clients]
     figures:
       overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
@@ -216,6 +240,11 @@ steps:
 
   # Unlike two-phase commit, consensus needs neither every participant nor its original coordinator.
   - id: two-phase-commit
+    faq:
+      - en: How is Raft different from two-phase commit (2PC)?
+        zh: Raft 和两阶段提交（2PC）有什么区别？
+      - en: Does Raft give me distributed transactions?
+        zh: Raft 能实现分布式事务吗？
     offers: [crash, write]
     hides: [heartbeats, timers]
     figure: live

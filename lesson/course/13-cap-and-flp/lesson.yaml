@@ -3,6 +3,11 @@ part: beyond
 steps:
   # A round trip takes longer than the longest election timeout. Nothing crashes and nothing is lost.
   - id: slow
+    faq:
+      - en: Is Raft guaranteed to elect a leader and make progress?
+        zh: Raft 一定能选出 leader 吗，会有活锁吗？
+      - en: What is the difference between safety and liveness?
+        zh: 安全性和活性有什么区别？
     hides: [messages, counts]
     figures:
       late: {kind: timers, requests: true, mark: none, before: 100ms, span: 1250ms}
@@ -42,6 +47,9 @@ steps:
 
   # The network first slows down as fast as the timeouts grow, and then stops getting worse.
   - id: flp
+    faq:
+      - en: How does Raft get around the FLP impossibility?
+        zh: Raft 如何绕过 FLP 不可能定理？
     hides: [messages, counts]
     figure: timers
     figures:
@@ -77,6 +85,11 @@ steps:
 
   # On the minority side, a read is either unanswered or stale.
   - id: cap
+    faq:
+      - en: Is Raft CP or AP in the CAP theorem?
+        zh: Raft 属于 CAP 中的 CP 还是 AP？
+      - en: Is the minority side available during a partition?
+        zh: 网络分区时，少数派还能提供服务吗？
     task: true
     offers: [read]
     hides: [messages, timers]

@@ -1,9 +1,17 @@
 version: 2
 part: beyond
 keywords: [Basic Paxos, single-decree Paxos, Synod, livelock, 提案编号]
+faq:
+  - en: How does Paxos work?
+    zh: Paxos 算法的原理和流程是什么？
+  - en: Why does Paxos need two phases?
+    zh: Paxos 为什么需要两个阶段？
 steps:
   # The timers are so long that only the learner starts a ballot, and no heartbeat hides the two phases.
   - id: prepare
+    faq:
+      - en: What do prepare and promise do in Paxos?
+        zh: Paxos 的 prepare 阶段做什么？
     figure: acceptors
     figures:
       acceptors: {kind: paxos, alone: true, ballots: 0}
@@ -44,6 +52,9 @@ steps:
 
   # S3 missed phase 1 and can still take part in phase 2.
   - id: accept
+    faq:
+      - en: When is a value chosen in Paxos?
+        zh: Paxos 中一个值什么时候被选定？
     figure: paxos
     figures:
       paxos: {kind: paxos, alone: true}
@@ -113,6 +124,9 @@ steps:
 
   # S1 alone accepted x = 1 in ballot 1.1. Then x = 2 was chosen in ballot 2.3, and only S3, which crashed, knew that.
   - id: highest
+    faq:
+      - en: Why must a proposer adopt the highest accepted value?
+        zh: 提议者为什么必须采用编号最大的已接受值？
     figure: paxos
     figures:
       paxos: {kind: paxos, alone: true}
@@ -170,6 +184,9 @@ steps:
 
   # x = 1 is chosen by S1 and S2. S1 has crashed, so S2's disk is the only record that S3 can find.
   - id: disk
+    faq:
+      - en: What must a Paxos acceptor persist?
+        zh: Paxos 的接受者需要持久化什么？
     figure: paxos
     figures:
       paxos: {kind: paxos, alone: true, ballots: 2}
@@ -225,6 +242,9 @@ steps:
 
   # Each new Prepare reaches the acceptors 5 ms before the rival's Accept. With five servers, the two proposers' own copies are no majority.
   - id: duel
+    faq:
+      - en: What is a livelock in Paxos, and how is it avoided?
+        zh: Paxos 的活锁是什么，如何解决？
     figure: paxos
     figures:
       rivals: {kind: paxos, alone: true, ballots: 2}

@@ -2,9 +2,17 @@ version: 2
 part: beyond
 keywords: [Raft vs Paxos, log gap, holes]
 beside: true
+faq:
+  - en: What is the difference between Raft and Paxos?
+    zh: Raft 和 Paxos 有什么区别？
 steps:
   # S1 has proposed x for slot 1, and nobody heard it.
   - id: gap
+    faq:
+      - en: Can the log have holes, or commit out of order?
+        zh: 日志可以有空洞或乱序提交吗？
+      - en: How does Multi-Paxos differ from basic Paxos?
+        zh: Multi-Paxos 和 Basic Paxos 有什么区别？
     hides: [heartbeats, timers]
     shows: [logs]
     start:
@@ -101,6 +109,9 @@ steps:
 
   # S3 was away, and lacks everything.
   - id: anyone
+    faq:
+      - en: How does leader election differ between Paxos and Raft?
+        zh: Paxos 和 Raft 的选主有什么不同？
     hides: [heartbeats, timers]
     shows: [logs]
     start:
@@ -177,6 +188,9 @@ steps:
 
   # Only S1 accepted x and y, and both clients have given up. The next leader uses slot 1 for a read and leaves slot 2 alone.
   - id: ghost
+    faq:
+      - en: Can a lost write reappear later as a ghost entry?
+        zh: 什么是幽灵复现，Raft 如何解决？
     hides: [messages, timers]
     figures:
       history: {kind: history, alone: true, key: y}

@@ -1,9 +1,17 @@
 version: 2
 part: beyond
 keywords: [Cassandra, KRaft, Multi-Raft, fencing token, leadership transfer, 防护令牌, 领导权移交, 领导权转移]
+faq:
+  - en: Which real systems use Raft, and what is it used for?
+    zh: 哪些系统用了 Raft，有什么应用场景？
 steps:
   # Chubby: two applications race for a lock, which is a compare-and-set in the log.
   - id: roles
+    faq:
+      - en: Does ZooKeeper use Raft, and what is Zab?
+        zh: ZooKeeper 用的是 Raft 吗，ZAB 协议是什么？
+      - en: How do I build a distributed lock with consensus?
+        zh: 如何用共识实现分布式锁？
     shows: [logs, values]
     hides: [heartbeats, timers]
     start: {engine: 2, seed: 405, servers: 3, config: {algorithm: paxos, jitter: 0}, until: 400000}
@@ -55,6 +63,9 @@ steps:
 
   # A has paused, its lock has expired, and B has taken over. The key "file" stands for the storage that the lock guards.
   - id: fencing
+    faq:
+      - en: What if a lock expires while its owner is paused?
+        zh: 锁过期了，持有者却不知道怎么办？
     shows: [logs, values]
     hides: [messages, timers]
     figure: lock
@@ -196,6 +207,9 @@ steps:
 
   # Kafka: followers fetch entries. In standard Raft the leader pushes them, and must repair what is lost.
   - id: gap
+    faq:
+      - en: How does Kafka's KRaft differ from standard Raft?
+        zh: Kafka 的 KRaft 和标准 Raft 有什么区别？
     shows: [logs]
     hides: [timers, clients, counts]
     start:
@@ -243,6 +257,11 @@ steps:
 
   # CockroachDB and TiKV: choosing the leader takes a leadership transfer.
   - id: may-lead
+    faq:
+      - en: What is Multi-Raft?
+        zh: 什么是 Multi-Raft？
+      - en: Is the single leader a bottleneck, and how does Raft scale with sharding?
+        zh: 单个 leader 是瓶颈吗，如何分片扩展？
     shows: [logs]
     hides: [heartbeats, timers]
     start:
@@ -293,6 +312,9 @@ steps:
 
   # etcd and Consul: a small piece of critical data outlives any one server.
   - id: chosen
+    faq:
+      - en: Why do etcd and Consul use Raft instead of Paxos?
+        zh: etcd 和 Consul 为什么选 Raft 而不是 Paxos？
     task: true
     shows: [logs]
     offers: [write, crash]

@@ -4,6 +4,11 @@ keywords: [zxid, sync, read your writes, monotonic reads, session guarantees, fo
 steps:
   # S3 is cut off from the other servers. PreVote keeps it from disrupting them when it returns.
   - id: own-write
+    faq:
+      - en: Can clients read from followers? Is the data stale?
+        zh: 可以从 follower 读吗，会读到旧数据吗？
+      - en: How do I read my own writes?
+        zh: 如何保证读到自己刚写的数据？
     shows: [logs, values]
     hides: [heartbeats, timers]
     figures: &figures
@@ -45,6 +50,9 @@ steps:
         actions: [*read-s3, {wait: 1s}, *read-s3, {wait: 1s}]
 
   - id: backward
+    faq:
+      - en: Can a later read return an older value?
+        zh: 后一次读会读到更旧的值吗（单调读）？
     shows: [logs, values]
     hides: [heartbeats, timers]
     figures:
@@ -85,6 +93,9 @@ steps:
 
   # C1 misses a write that it knows nothing about.
   - id: sequential
+    faq:
+      - en: How do sequential consistency and linearizability differ?
+        zh: 顺序一致性和线性一致性有什么区别？
     shows: [logs, values]
     hides: [heartbeats, timers]
     figure: history
@@ -110,6 +121,9 @@ steps:
 
   # The text follows "Consistency Guarantees" in ZooKeeper's Internals and Programmer's Guide, and etcd's "API guarantees".
   - id: systems
+    faq:
+      - en: Are reads in etcd and ZooKeeper strongly consistent?
+        zh: etcd 和 ZooKeeper 的读是强一致的吗？
     shows: [logs, values]
     hides: [heartbeats, timers, clients]
     figures: *figures

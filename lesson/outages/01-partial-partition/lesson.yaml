@@ -1,6 +1,9 @@
 version: 2
 practices: rough-networks
 keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者]
+faq:
+  - en: What caused Cloudflare's etcd outage?
+    zh: Cloudflare 的 etcd 故障是什么原因？
 steps:
   # One link of three is gone, and leaders depose each other.
   - id: harm

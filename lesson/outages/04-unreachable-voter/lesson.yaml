@@ -1,6 +1,9 @@
 version: 2
 practices: members-change
 keywords: [扩容]
+faq:
+  - en: Why did adding a node make the cluster lose quorum?
+    zh: 为什么添加节点后集群失去了多数派？
 steps:
   # A second server gets a vote, and nobody can reach it.
   - id: harm

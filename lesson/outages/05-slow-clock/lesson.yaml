@@ -1,6 +1,9 @@
 version: 2
 practices: clients
 keywords: [stale read]
+faq:
+  - en: Are lease reads safe with clock drift or skew?
+    zh: 时钟漂移时，租约读还安全吗？
 steps:
   # S1's clock runs at half speed, so its lease outlives the others' patience.
   - id: harm

@@ -1,5 +1,8 @@
 version: 2
 practices: save-before-replying
+faq:
+  - en: Is it safe to skip fsync?
+    zh: 不做 fsync（异步刷盘）安全吗？
 steps:
   # Promised before it is on disk, and then the power fails.
   - id: harm

@@ -1,6 +1,9 @@
 version: 2
 practices: election
 keywords: [duplicate messages, vote counting, idempotent, Election Safety, 幂等]
+faq:
+  - en: What if a vote reply arrives twice?
+    zh: 收到重复的投票响应怎么办？
 steps:
   - id: without
     figures:

@@ -1,6 +1,9 @@
 version: 2
 practices: members-change
 keywords: [non-voting member, quorum]
+faq:
+  - en: Do learners count toward the quorum?
+    zh: learner 算在多数派里吗？
 steps:
   - id: without
     shows: [logs, members]

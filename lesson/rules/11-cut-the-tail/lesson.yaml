@@ -1,6 +1,9 @@
 version: 2
 practices: same-logs
 keywords: [truncate, log conflict, 日志截断]
+faq:
+  - en: Why delete all the entries after a conflict?
+    zh: 为什么要删除冲突位置之后的所有日志？
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,9 @@
 version: 2
 practices: same-logs
 keywords: [reordering, duplicate messages, stale AppendEntries, 日志截断, 重复消息]
+faq:
+  - en: How does Raft handle delayed or out-of-order AppendEntries?
+    zh: AppendEntries 延迟或乱序到达怎么处理？
 steps:
   # The message that carries x to S2 is slow, and later messages overtake it.
   - id: without

@@ -1,6 +1,9 @@
 version: 2
 practices: four-questions
 keywords: [stale reply, delayed vote, RequestVote, 过期回复, 延迟]
+faq:
+  - en: What if a vote arrives late, from an old term?
+    zh: 收到旧任期的投票怎么处理？
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,9 @@
 version: 2
 practices: four-questions
 keywords: [stale leader, fencing, 过期消息]
+faq:
+  - en: Why do followers reject AppendEntries from an old leader?
+    zh: follower 为什么拒绝旧 leader 的日志？
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,9 @@
 version: 2
 practices: snapshots
 keywords: [InstallSnapshot, duplicate messages]
+faq:
+  - en: How is a large snapshot sent in chunks?
+    zh: 大快照如何分块传输？
 steps:
   - id: without
     shows: [logs, values]

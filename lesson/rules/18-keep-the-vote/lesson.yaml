@@ -1,6 +1,9 @@
 version: 2
 practices: four-questions
 keywords: [double vote, split brain, Election Safety, 重复投票, 脑裂]
+faq:
+  - en: Should votedFor be cleared when a candidate steps down?
+    zh: 候选人退回 follower 时要清空 votedFor 吗？
 steps:
   # S3 hears S1's heartbeats and S1 none of its answers, so S3 gets no entry. With one, its newer log would refuse S2 anyway.
   - id: without
@@ -41,6 +44,9 @@ steps:
         actions:
           - {wait: 1s}
   - id: twice
+    faq:
+      - en: Why do entries with the same index and term hold the same command?
+        zh: 为什么索引和任期相同的日志，内容一定相同？
     shows: [logs, values]
     goals:
       - id: apart

@@ -1,6 +1,9 @@
 version: 2
 practices: same-logs
 keywords: [prevLogIndex, prevLogTerm, Log Matching, 日志空洞]
+faq:
+  - en: Why is the AppendEntries consistency check needed?
+    zh: 为什么需要日志一致性检查？
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,9 @@
 version: 2
 practices: members-change
 keywords: [membership change, reconfiguration, 成员变更]
+faq:
+  - en: Why does joint consensus take two phases?
+    zh: 联合共识为什么要分两个阶段？
 steps:
   - id: without
     hides: [messages]

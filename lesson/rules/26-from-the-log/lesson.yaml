@@ -1,6 +1,9 @@
 version: 2
 practices: members-change
 keywords: [membership change, remove server, 成员变更]
+faq:
+  - en: Does a new configuration take effect when it's appended or when it's committed?
+    zh: 新配置是写入日志就生效，还是提交后才生效？
 steps:
   # With the rule: from three voters to one.
   - id: alone

@@ -4,6 +4,9 @@ keywords: [ReadIndex, lastApplied, stale read, 跟随者读, 陈旧读, 线性�
 steps:
   # Followers answer, too.
   - id: follower
+    faq:
+      - en: How can a follower serve linearizable reads?
+        zh: follower 如何提供线性一致读（Follower Read）？
     shows: [logs, values]
     start:
       engine: 2

@@ -1,6 +1,9 @@
 version: 2
 practices: members-change
 keywords: [learner, disruptive server, 学习者, 成员变更]
+faq:
+  - en: Why mustn't a newly added server start an election?
+    zh: 新加入的节点为什么不能发起选举？
 steps:
   # S4 has heard of term 1 and has no entry yet, so it knows of no voters.
   - id: without

@@ -1,0 +1,95 @@
+# Everyday questions for the search, by the URL that answers them. A lesson keeps its questions in its lesson.yaml.
+/intro:
+  - en: What is Raft?
+    zh: Raft 是什么？
+  - en: How does Raft work?
+    zh: Raft 的原理是什么？
+  - en: Is there a simple overview of Raft for beginners?
+    zh: 有没有通俗易懂的 Raft 入门介绍？
+/intro#copies:
+  - en: Why isn't simple primary-backup replication enough?
+    zh: 为什么普通的主从复制不够用？
+/intro#election:
+  - en: How does leader election work?
+    zh: 领导者选举的过程和流程是怎样的？
+/intro#terms:
+  - en: What is a term, and why does Raft need term numbers?
+    zh: 任期（term）是什么，有什么作用？
+/intro#write:
+  - en: How does log replication work?
+    zh: 日志复制的过程和流程是怎样的？
+  - en: Why keep a log instead of changing the data directly?
+    zh: 为什么要先写日志，而不是直接修改数据？
+/intro#repair:
+  - en: How does Raft keep the logs consistent?
+    zh: Raft 如何保证日志一致？
+/intro#safety:
+  - en: How does Raft guarantee that committed data is never lost?
+    zh: Raft 如何保证已提交的数据不丢失？
+  - en: How does Raft guarantee safety and consistency?
+    zh: Raft 如何保证安全性和数据一致性？
+/glossary#electionTimer:
+  - en: When should the election timer be reset?
+    zh: 什么时候重置选举定时器？
+/glossary#vote:
+  - en: How does a server decide whom to vote for?
+    zh: 节点投票的规则和条件是什么？
+/glossary#applied:
+  - en: What is the difference between committed and applied, or commitIndex and lastApplied?
+    zh: commit 和 apply（commitIndex 和 lastApplied）有什么区别？
+/glossary#applyError:
+  - en: What if applying a committed entry to the state machine fails?
+    zh: 日志应用到状态机失败怎么办？
+/glossary#noop:
+  - en: Why does a new leader append an empty no-op entry?
+    zh: 新 leader 上任为什么要提交一条空日志（no-op）？
+/glossary#entry:
+  - en: What does a log entry contain?
+    zh: 日志条目包含哪些内容？
+/glossary#stateMachine:
+  - en: What is a replicated state machine?
+    zh: 什么是复制状态机？
+/glossary#bootstrap:
+  - en: How does a new cluster start, and how do servers first know each other?
+    zh: 集群如何初始化，节点最初怎么知道彼此？
+/glossary#quorumLoss:
+  - en: How do I recover when a majority of servers is lost for good?
+    zh: 永久失去多数派后，集群如何恢复？
+/glossary#transfer:
+  - en: Can I choose a preferred leader or hand over leadership manually?
+    zh: 可以手动指定或转移 leader 吗？
+/experiments/downtime:
+  - en: How long does failover take?
+    zh: 故障切换要多久？
+/experiments/throughput:
+  - en: How can I improve performance and throughput with batching and pipelining?
+    zh: 如何用批量和流水线优化性能、提高吞吐？
+/trace:
+  - en: How do I test or debug my own Raft implementation?
+    zh: 如何测试、调试自己实现的 Raft？
+/build:
+  - en: How do I implement Raft myself?
+    zh: 如何自己动手实现 Raft？
+/ranges:
+  - en: How does two-phase commit work across shards?
+    zh: 跨分片的两阶段提交是怎么做的？
+/teaching:
+  - en: How do I teach Raft to a class?
+    zh: 如何在课堂上讲 Raft？
+/assignments:
+  - en: How do I assign homework and see my students' results?
+    zh: 如何布置作业、查看学生的成绩？
+/progress:
+  - en: How do I continue the course on another device?
+    zh: 如何换一台设备继续学习？
+/trace#logs:
+  - en: How do I read the logs of etcd or Consul?
+    zh: 如何分析 etcd 或 Consul 的日志？
+  - en: How do I find out why my cluster keeps changing leaders?
+    zh: 如何排查集群为什么频繁切换 leader？
+/glossary#partition:
+  - en: What happens during a network partition?
+    zh: 发生网络分区时会怎样？
+/glossary#election:
+  - en: How is the leader elected, chosen or selected?
+    zh: leader 怎么选？
