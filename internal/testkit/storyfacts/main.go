@@ -185,7 +185,7 @@ func (r *run) observe(e *sim.Event) {
 		if clusterfacts.CategoryOf(e) == clusterfacts.Fault {
 			r.withheld = append(r.withheld, link)
 		}
-		r.changed = r.changed || e.Kind == sim.Lost && e.Reason == "loss" || e.Kind == sim.Delivered && slices.Contains(r.withheld, link)
+		r.changed = r.changed || e.Kind == sim.Delivered && slices.Contains(r.withheld, link)
 	}
 	if e.Kind == sim.Invoked {
 		r.writes = append(r.writes, write{Write: clusterfacts.FollowWrite(e.Operation)})

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"os"
 
@@ -8,7 +9,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// remote lets static/src/commands/tour/tour.test.ts drive a cluster. Each request starts a default cluster with a seed,
+// remote lets the page's unit tests drive a cluster. Each request starts a default cluster with a seed,
 // takes an action, or runs until a time. Each reply has the events since the last one, and the state on request.
 func remote() {
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
@@ -17,6 +18,7 @@ func remote() {
 	for in.More() {
 		var request struct {
 			Seed     *uint64
+			Servers  int
 			Action   json.RawMessage
 			Until    raft.Micros
 			Keyframe bool
@@ -27,7 +29,7 @@ func remote() {
 		switch {
 		case request.Seed != nil:
 			cfg := sim.DefaultConfig()
-			cfg.Seed = *request.Seed
+			cfg.Seed, cfg.Servers = *request.Seed, cmp.Or(request.Servers, cfg.Servers)
 			var err error
 			c, err = sim.New(cfg, func(e *sim.Event) { events = append(events, e.AppendJSON(nil)) })
 			check(err)

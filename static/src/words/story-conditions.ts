@@ -191,6 +191,26 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     return arrived.some((one) => missing.some(({ message }) => message < one.message));
   };
 
+  const timing = () => since(0, "options").at(-1) ?? run.start;
+  const network = () => since(0, "network").at(-1) ?? run.start.network;
+  const timeouts = (seq: number, fields = {}): EventOf<"timerFired">[] =>
+    since(seq, "timerFired", { timer: "election", reason: "expired", ...fields });
+  const lastWin = () => since(0, "role", { to: "leader" }).at(-1) ?? { seq: 0, at: 0 };
+  /** The last action that wasn't a request. */
+  const changed = (): number =>
+    run.moments.filter(({ seq, action }) => seq <= now.seq && action && !/write|read|cas|delete/.test(action.do)).at(-1)
+      ?.seq ?? 0;
+  const stepDowns = (): EventOf<"role">[] =>
+    since(changed(), "role", { from: "leader" }).filter(({ reason = "" }) => /^higher|noQuorum/.test(reason));
+  const losses = (seq: number, fields = {}): EventOf<"lost">[] => since(seq, "lost", { reason: "loss", ...fields });
+  const failedRuns = (): EventOf<"role">[] =>
+    since(lastWin().seq, "role").filter(({ to }) => /candidate/i.test(to));
+  const spread = (): number => timing().electionTimeout[1] - timing().electionTimeout[0];
+  const timedOutOnLeader = (): EventOf<"timerFired">[] =>
+    timeouts(0, { server: claim.server }).filter(({ seq }) =>
+      ousters().some((old) => old.server === claim.leader && old.seq > seq),
+    );
+
   const roles: Verdicts<"wasLeader" | "wasCandidate" | "follower"> = {
     wasLeader: () => chapter.some((then) => then.leader === claim.server),
     wasCandidate: () => runs(named(claim.server, before)),
@@ -215,7 +235,12 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
         ({ Name }) =>
           Name !== claim.leader && since(0, "role", { server: Name, to: "candidate", term: claim.term }).length > 0,
       ),
-    randomLoss: () => claim.times === since(began, "lost", { reason: "loss" }).length,
+    duplicated: () =>
+      writes(({ client, serial }) =>
+        since(before.seq, "duplicated", { to: claim.servers?.[0] }).some(({ copy }) =>
+          copy.entries?.some(({ data }) => data?.client === client && data.serial === serial),
+        ),
+      ),
     nextHeartbeat: () =>
       each(
         ({ Name }) => isReplaced(Name) && since(began, "timerFired", { server: Name, timer: "election" }).length === 0,
@@ -404,7 +429,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     cutOff: () => isOut() && isCutOff(),
     leaderless: isOut,
     twoLeaders,
-    unstable: () => ousters().length >= (claim.times ?? Infinity),
+    unstable: () =>
+      (ousters().length > 1 || (stepDowns().length > 0 && timeouts(0).length > 1)) &&
+      (isOut() || now.at - lastWin().at < 4 * timing().electionTimeout[1]),
+    reelected: () => headlines.unseated() && works(),
     survivedCrash: () =>
       survives() &&
       writes(({ invoked }) =>
@@ -553,6 +581,33 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     deaf: () =>
       ousters().some((one) => one.server === claim.leader && !server.Hears?.includes(one.server)) &&
       since(0, "timerFired", { server: claim.server }).length > 0,
+    silent: () => timedOutOnLeader().length > 0,
+    lost: () =>
+      timedOutOnLeader().some((fired) => {
+        const set = since(0, "timerSet", { server: claim.server, timer: "election" }).filter(({ seq }) => seq < fired.seq);
+        return losses(0, { from: claim.leader, to: claim.server }).some(
+          ({ at }) => at >= (set.at(-1)?.at ?? 0) && at <= fired.at,
+        );
+      }),
+    shielded: () =>
+      !isOut() &&
+      timeouts(began).length > 0 &&
+      since(Math.max(changed(), lastWin().seq), "vote", { reason: "led", preVote: true }).length > 0,
+    heartbeat: () =>
+      claim.took === timing().heartbeat && claim.least === timing().electionTimeout[0] && claim.took >= claim.least,
+    roundTrip: () =>
+      claim.took === 2 * network().latency + network().jitter &&
+      String([claim.least, claim.most]) === String(timing().electionTimeout) &&
+      claim.took > timing().electionTimeout[0],
+    narrow: () => claim.took === spread() && spread() < network().latency + network().jitter,
+    sameTimeout: () => spread() === 0,
+    lostVotes: () =>
+      isOut() && failedRuns().length > 2 && losses(changed()).some(({ type }) => /Vote|Prepare|Promise/.test(type)),
+    lostReplies: () => stepDowns().at(-1)?.reason === "noQuorum" && losses(changed()).length > 0,
+    lostHeartbeats: () => stepDowns().at(-1)?.reason?.startsWith("higher") && losses(changed()).length > 0,
+    lostByMajority: () => remarks.lostHeartbeats() && now.servers.every(({ PreVote }) => PreVote),
+    unseen: () => isOpen() && writes(({ Holders }) => Holders.length === 0),
+    unanswered: () => writes((one) => one.op === "read" && !one.outcome),
     pending: () =>
       String(server.Voters) === String(claim.servers) &&
       !ever((then) => then.servers.some((one) => one.ConfIndex === server.ConfIndex && one.Commit >= one.ConfIndex)),

@@ -10,6 +10,7 @@ import { Past } from "../run/past";
 import { reach, workingLeader } from "../run/reach";
 import { reduce } from "../run/reducer";
 import { splitVote } from "../run/situation";
+import { Chronicle } from "../run/story/chronicle";
 import type { Line } from "../run/story/plot";
 import { isShort } from "../short";
 import { captionOf } from "./caption";
@@ -33,8 +34,8 @@ const languages = {
   paxos: [translator(inPaxos(en, enPaxos), "en"), translator(inPaxos(zh, zhPaxos), "zh")],
 } as const;
 
-function textOf({ title, lines, point }: ToldStory): string {
-  return [title, ...lines.map((line) => (line === point ? `> ${line.text}` : line.text))].join(" / ");
+function textOf({ title, lines, point, tally }: ToldStory): string {
+  return [title, ...lines.map((line) => (line === point ? `> ${line.text}` : line.text)), ...(tally ? [tally] : [])].join(" / ");
 }
 
 /** Plays a run, and calls `report` for each thing that it checks. Returns the last card. */
@@ -45,6 +46,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
   const live = storyteller(english, true);
   const simple = storyteller(english, true, true);
   const told: ToldStory[] = [];
+  let plotted: readonly Line[] = [];
   let [state, began, acted] = [run.start, 0, -1];
   for (const [i, now] of run.moments.entries()) {
     const events = run.events.slice(past.lastSeq + 1 - first, now.seq + 1 - first);
@@ -72,7 +74,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
     const next = run.moments.findIndex(({ action }, n) => n > i && action);
     const [chapter, later] = [run.moments.slice(began, i + 1), run.moments.slice(i, next < 0 ? undefined : next)];
     const facts = { now, before: run.moments[i - 1] ?? now, chapter, later, events, run };
-    const { headline, remarks, lines } = story.facts;
+    const { headline, remarks } = story.facts;
     report(`headline ${headline.kind}`, verdicts(headline, facts).headlines[headline.kind](), where);
     for (const remark of remarks)
       report(`remark ${remark.kind}`, verdicts(remark, facts).remarks[remark.kind](), where);
@@ -89,7 +91,18 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         bare.facts.remarks.every((one) => verdicts(one, facts).remarks[one.kind]());
       report("without history", isTrue, () => `${where()}, but then ${textOf(bare)}`);
     }
-    const earlier = previous?.facts.lines ?? [];
+    if (story.facts.brief) {
+      const { timeouts, wins, took } = story.facts.brief.tally;
+      const counted = run.events.filter(({ seq }) => seq > (story.facts.lines.find(({ event }) => event.at === acted)?.event.seq ?? 0) && seq <= now.seq);
+      const fired = counted.filter((one) => one.kind === "timerFired" && one.timer === "election" && one.reason === "expired");
+      const won = counted.filter((one) => one.kind === "role" && one.to === "leader");
+      const spare = took - (now.at - Math.max(0, acted));
+      report("the tally", timeouts === fired.length && wins === won.length && spare >= 0 && spare <= 100_000, where);
+    }
+    // A card about recurring trouble shows only some of the plot's lines.
+    const earlier = plotted;
+    plotted = Chronicle.of(past).finalPlots().at(-1)?.lines ?? [];
+    const lines = plotted;
     for (const line of lines.filter((one) => !earlier.includes(one))) {
       report(
         `line ${line.kind}`,
@@ -126,6 +139,8 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       report("a change of fate is told", isTold, where);
     }
     if (story === previous) continue;
+    const texts = story.lines.map(({ text }) => text);
+    report("no sentence appears twice", new Set(texts).size === texts.length, where);
     report("a story has a point", story.lines.length === 0 || story.point, where);
     const foreign = run.start.algorithm
       ? /[{}]|ui\.|\b(terms?|votes?|commit\w*)\b|任期|提交/
@@ -157,8 +172,11 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
   return told.at(-1) as ToldStory;
 }
 
-/** These texts claim nothing about a run, or only frame the server's answer, which testkit/whycheck checks. */
-const labels = ["first", "viewpoint", "all", "go", "many", "on", "off", "fix"].map((name) => `line ${name}`);
+/** These texts claim nothing about a run. */
+const labels = ["first", "viewpoint", "all", "go", "many", "on", "off"].map((name) => `line ${name}`);
+
+/** Other wordings of the line about settings. */
+const wordings = ["set", "turnedOn", "turnedOff"].map((name) => `line ${name}`);
 
 /** The name under which a text's condition is reported, if it is one of the card's. */
 function conditionOf(key: string): readonly string[] {
@@ -189,7 +207,7 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
   assert.equal(runs, Number(STORY_RUNS));
   const texts = Object.keys({ ...en, ...enPaxos }).flatMap(conditionOf);
-  const unchecked = texts.filter((kind) => !kinds.has(kind) && !labels.includes(kind));
+  const unchecked = texts.filter((kind) => !kinds.has(kind) && ![...labels, ...wordings].includes(kind));
   assert.deepEqual(unchecked, [], "each text needs a condition, and an experiment that shows the text");
   const golden = "src/words/testdata/cards.txt";
   if (process.env["UPDATE"]) writeFileSync(golden, cards);

@@ -4,6 +4,7 @@ import { isRepair } from "../run/category";
 import type { Past } from "../run/past";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
+import type { Tally } from "../run/story/ending-kinds";
 import { priorityOf } from "../run/story/folding";
 import { type Change, type Claim, type Line, noPlot, type Plot } from "../run/story/plot";
 import type { Command, Event, Operation, State } from "../wire/protocol";
@@ -31,6 +32,8 @@ export type ToldStory = {
   readonly lines: readonly ToldLine[];
   /** The one of the lines that the card shows in large type. */
   readonly point?: ToldLine | undefined;
+  /** The counts that replace the story while trouble recurs. */
+  readonly tally?: string | undefined;
   /** The move that follows from the ending. commands/explanation.ts adds it. */
   readonly move?: Move | undefined;
 };
@@ -57,8 +60,11 @@ export function storyteller(words: Translator, hasPlot: boolean, isForNewcomer =
     if (last?.seq === seq) return last.told;
     const whole = hasPlot ? chronicle.storyAfter(seq, state) : undefined;
     const story = whole && !isForNewcomer ? whole : headlineOnly(whole ?? noPlot, state, isForNewcomer);
-    const ending = JSON.stringify([story.headline, story.remarks, story.isSurprise]);
-    const same = last?.ending === ending && last.told.facts.lines === story.lines ? last.told : undefined;
+    const ending = JSON.stringify([story.headline, story.remarks, story.isSurprise, story.recurs, story.brief?.tally]);
+    const known = last?.ending === ending ? last.told : undefined;
+    const hasSameLines = (lines: readonly Line[]): boolean =>
+      lines.length === story.lines.length && lines.every((line, i) => line === story.lines[i]);
+    const same = known && hasSameLines(known.facts.lines) ? known : undefined;
     last = { seq, ending, told: same ?? tell(story, state, words) };
     return last.told;
   };
@@ -66,7 +72,7 @@ export function storyteller(words: Translator, hasPlot: boolean, isForNewcomer =
 
 function headlineOnly(plot: Plot, state: State, isForNewcomer: boolean): Story {
   const ending = endingOf(plot, state, isForNewcomer);
-  return { ...plot, ...ending, lines: noPlot.lines, remarks: [], point: undefined, isSurprise: false };
+  return { ...plot, ...ending, lines: noPlot.lines, remarks: [], point: undefined, isSurprise: false, brief: undefined };
 }
 
 export function tell(facts: Story, state: State, words: Translator): ToldStory {
@@ -80,7 +86,16 @@ export function tell(facts: Story, state: State, words: Translator): ToldStory {
     ...remarks.map((remark) => ({ ...parted(phrase(remark, words, `ui.story.now.${remark.kind}`)), look: "now" })),
   ];
   const claims: readonly unknown[] = [...facts.lines, ...remarks];
-  return { facts, title, lines, point: lines[claims.indexOf(facts.point)] };
+  const tally = facts.brief && tallyText(facts.brief.tally, words);
+  return { facts, title, lines, point: lines[claims.indexOf(facts.point)], tally };
+}
+
+function tallyText({ took, timeouts, wins }: Tally, { t, number }: Translator): string {
+  return t("ui.tally", {
+    seconds: number(took / 1e6),
+    timeouts: t("ui.tally.timeouts", { n: timeouts }),
+    wins: t("ui.tally.wins", { n: wins }),
+  });
 }
 
 /** A text puts words between {in.copies} and {in.end} to color them. These holes become Unicode noncharacters. */
@@ -105,7 +120,9 @@ function tellLine(line: Line, words: Translator): ToldLine {
   const { kind, event, role } = line;
   if (event.kind === "violation") return { text: contradicts(event, words), event, look: "fault" };
   const text =
-    kind === "event" || kind === "violation" ? narrate(event, words)?.text : phrase(line, words, `ui.story.${kind}`);
+    kind === "event" || kind === "violation"
+      ? narrate(event, words)?.text
+      : (singleChange(line, words) ?? phrase(line, words, `ui.story.${kind}`));
   const told = {
     ...parted(paragraph([text, role && phrase(role, words, `ui.story.${role.kind}`)])),
     event,
@@ -122,7 +139,7 @@ function phrase(claim: Claim, words: Translator, key: Key, plural: string = key)
 
 function holes(claim: Claim, words: Translator): Args {
   const { list, t, first } = words;
-  const { requests = [], times, all, result, took, rule, changes, violation } = claim;
+  const { requests = [], times, all, result, took, rule, changes, violation, least, most = 0 } = claim;
   const texts = [...new Set(requests.map(requestText))];
   return {
     ...claim,
@@ -137,6 +154,7 @@ function holes(claim: Claim, words: Translator): Args {
     message: first([`ui.sent.${result}`, "ui.sent.other"], { type: result }),
     result: result || "∅",
     took: took && Math.round(took / 1000) * 1000,
+    range: least && settingValue(["electionTimeout", [least, most]], words),
     without: rule && first([`rule.${rule}.without`], {}),
     changes: changes?.map((change) => changeText(change, words)).join(t("ui.ring.comma")),
     property: violation?.property,
@@ -144,14 +162,28 @@ function holes(claim: Claim, words: Translator): Args {
   };
 }
 
+/** One gesture in Settings changes one value. */
+function singleChange({ kind, changes = [] }: Line, words: Translator): string | undefined {
+  const [change, ...more] = changes;
+  if (kind !== "settings" || change === undefined || more.length > 0) return undefined;
+  const about = { name: settingName(change[0], words), value: settingValue(change, words) };
+  if (typeof change[1] !== "boolean") return words.t("ui.story.set", about);
+  return words.t(change[1] ? "ui.story.turnedOn" : "ui.story.turnedOff", about);
+}
+
+function changeText(change: Change, words: Translator): string {
+  return settingName(change[0], words) + words.t("ui.colon") + settingValue(change, words);
+}
+
 const shares = ["loss", "duplicate", "reorder"];
 
-function changeText([name, value]: Change, words: Translator): string {
-  const { t, ms, number } = words;
-  const label = settingName(name, words) + t("ui.colon");
-  if (typeof value === "boolean") return label + t(value ? "ui.story.on" : "ui.story.off");
-  if (typeof value !== "number") return label + [...new Set(value)].map(ms).join("–");
-  return label + (shares.includes(name) ? `${number(value * 100)}%` : name === "heartbeat" ? ms(value) : number(value));
+/** A value as Settings shows it. */
+export function settingValue([name, value]: Change, { t, ms, number }: Translator): string {
+  if (typeof value === "boolean") return t(value ? "ui.story.on" : "ui.story.off");
+  if (typeof value === "number")
+    return shares.includes(name) ? `${number(value * 100)}%` : name === "heartbeat" ? ms(value) : number(value);
+  const [least = 0, most = least] = value;
+  return least === most ? ms(most) : `${number(least / 1000)}–${ms(most)}`;
 }
 
 /** A request as the buttons write it: "x = 2". Its spaces don't break. */

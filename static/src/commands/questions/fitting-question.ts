@@ -33,9 +33,13 @@ export function fittingQuestion(story: Story): Question | undefined {
       return { ask: "leader" };
     case "unstable":
       return { ask: "changes" };
+    case "led":
+      if (story.brief) return { ask: "change" };
+      break;
     case "behind":
       return { ask: "behind", server };
     case "unseated":
+    case "reelected":
       return { ask: "change" };
   }
   if (request) return askOperation(request);

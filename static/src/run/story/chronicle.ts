@@ -15,12 +15,14 @@ import { followReads } from "./reads";
 import { followReplicas } from "./replicas";
 import { followRequests, requestsIn } from "./requests";
 import { followSafety } from "./safety";
+import { followTrouble } from "./trouble";
 
 export type Story = Plot & Pointed;
 
 const threads = [
   followDeeds,
   followCandidacy,
+  followTrouble,
   followLeadership,
   followMessages,
   followReads,
@@ -84,7 +86,8 @@ export class Chronicle {
     let i = this.#versions.length - 1;
     while (i > 0 && (this.#versions[i]?.seq ?? 0) > seq) i--;
     const plot = this.#versions[i]?.plot ?? this.#plot;
-    return { ...plot, ...withPoint(plot, endingOf(plot, state)) };
+    const ending = withPoint(plot, endingOf(plot, state));
+    return { ...plot, ...ending, lines: ending.brief?.lines ?? plot.lines };
   }
 
   /** The plot just before each action, and the latest one. */

@@ -22,6 +22,7 @@ import {
   say,
   serverOf,
 } from "./plot";
+import { afterDeed } from "./trouble";
 
 /** More actions than the tour has. */
 const deedsKept = 20;
@@ -41,15 +42,16 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   // A request doesn't change why elections fail.
   const deeds = [...plot.deeds, deed.kind].slice(0, deedsKept);
   const lines = own.lines.filter((line) => !isSameDrop(line, deed));
-  const next = { ...own, lines, deeds, defeats: deed.requests ? own.defeats : {} };
+  const line = { ...deed, event, isDeed: true, role };
+  const next = { ...own, ...afterDeed(own, line), lines, deeds, defeats: deed.requests ? own.defeats : {} };
   // Counted drops are still one story.
   const missing = (deed.times ?? 0) > 1 ? plot.missing : own.missing;
   const earlier = plot.acted === event.at ? undefined : continued(plot, deed);
-  if (earlier === undefined) return say({ ...next, missing }, { ...deed, event, isDeed: true, role });
+  if (earlier === undefined) return say({ ...next, missing }, line);
   const servers = [...new Set([...(earlier.servers ?? []), ...(deed.servers ?? [])])].sort();
   const requests = deed.requests && [...(earlier.requests ?? []), ...deed.requests];
   const both = requests ? { requests } : { servers };
-  return say({ ...next, asking: plot.asking }, { ...deed, ...both, event, isDeed: true, role });
+  return say({ ...next, asking: plot.asking }, { ...line, ...both });
 }
 
 /** The previous action, if this one is more of the same. A timeout or a write goes on only until it has an outcome. */

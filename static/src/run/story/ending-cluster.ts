@@ -8,6 +8,7 @@ import { connected, reach, wayOut } from "../reach";
 import { contenders, splitVote } from "../situation";
 import { awaited } from "./ending-data";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
+import { hasLasted } from "./ending-trouble";
 import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
 import {
   holdout,
@@ -36,20 +37,21 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const keepsFailing = !leader && Object.values(plot.defeats).some((count) => count >= manyDefeats);
   if (!keepsFailing && !unseated) return undefined;
   const open = awaited(plot);
-  const data = open && open.op !== "read" ? prospects(plot, open, state) : (workload(plot) ?? stored(plot, state));
-  const waits = leader ? undefined : ({ kind: "waits" } as const);
+  const fate = open && prospects(plot, open, state);
+  const data = fate ?? workload(plot) ?? stored(plot, state);
+  const waits = leader || open ? undefined : ({ kind: "waits" } as const);
   if (keepsFailing || !unseated)
-    return surprise(end({ kind: "noWinner" }, holdout(state) ?? voters(plot, state) ?? data, waits));
+    return surprise(end({ kind: "noWinner" }, holdout(state) ?? voters(plot, state), data, waits));
   const { server, term, times, because } = unseated;
   const rival = serverOf(state, server);
   const knowsItLeft = rival && membership(inForce(rival, state), server) === "outside";
   const how = because && !knowsItLeft ? { kind: because, server, term, leader: unseated.leader } : undefined;
   const since = leader ? majority(state, leader) : waits;
-  if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, since));
-  if (plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server))) return undefined;
-  return surprise(
-    end({ kind: "unseated", server, leader: unseated.leader, result: leader?.server }, how ?? data, since),
-  );
+  if (times > 1 && !(leader && hasLasted(plot, state))) return surprise(end({ kind: "unstable" }, how, data, since));
+  const isWanted = plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server));
+  if (times === 1 && isWanted) return undefined;
+  const kind = leader?.server === unseated.leader ? "reelected" : "unseated";
+  return surprise(end({ kind, server, leader: unseated.leader, result: leader?.server }, how, data, since));
 }
 
 export function outage(plot: Plot, state: State): Ending {
@@ -132,10 +134,7 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
 
 /** Why a fault or a setting hasn't led to an election. */
 function steady({ lines, acted = Infinity }: Plot, state: State): Claim<Remark> | undefined {
-  const isQuiet = lines.every(
-    ({ kind, event }) =>
-      kind === "randomLoss" || /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind),
-  );
+  const isQuiet = lines.every(({ event }) => /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind));
   const allFollow = state.servers.length > 1 && !state.manual && !state.servers.some(isCandidate);
   return isQuiet && allFollow && state.now - acted > state.electionTimeout[1] ? { kind: "steady" } : undefined;
 }

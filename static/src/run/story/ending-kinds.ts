@@ -1,7 +1,7 @@
 // What an ending can say. Each kind has a text in the catalogs, and a condition in words/story-conditions.ts.
 
 import type { Micros, State } from "../../wire/protocol";
-import type { Claim } from "./plot";
+import type { Claim, Line } from "./plot";
 
 export type Headline =
   | "untouched"
@@ -35,6 +35,7 @@ export type Headline =
   | "replaced"
   | "defeated"
   | "unseated"
+  | "reelected"
   | "unstable"
   | "survivedCrash"
   | "behind"
@@ -61,6 +62,19 @@ export type Remark =
   | "raised"
   | "removed"
   | "deaf"
+  | "lost"
+  | "silent"
+  | "shielded"
+  | "heartbeat"
+  | "roundTrip"
+  | "narrow"
+  | "sameTimeout"
+  | "lostVotes"
+  | "lostReplies"
+  | "lostHeartbeats"
+  | "lostByMajority"
+  | "unseen"
+  | "unanswered"
   | "pending"
   | "preVote"
   | "joint"
@@ -84,11 +98,16 @@ export type Remark =
   | "tiebreak"
   | "leads";
 
+/** What has happened in the time since the last action. */
+export type Tally = { readonly took: Micros; readonly timeouts: number; readonly wins: number };
+
 export type Ending = {
   readonly headline: Claim<Headline>;
   readonly remarks: readonly Claim<Remark>[];
   /** Whether it has a cause that is worth asking the server for. Ordinary behavior has none. */
   readonly isSurprise?: boolean;
+  /** While trouble recurs, a few lines and a tally replace the story. The first remark is then the cause. */
+  readonly brief?: { readonly lines: readonly Line[]; readonly tally: Tally } | undefined;
 };
 
 export function end(headline: Claim<Headline>, ...remarks: readonly (Claim<Remark> | undefined)[]): Ending {

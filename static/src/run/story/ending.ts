@@ -7,6 +7,7 @@ import { candidacy, setback } from "./candidacy";
 import { lag, outage, routine, unrest } from "./ending-cluster";
 import { answer, commit, openRequest, overwrite } from "./ending-data";
 import { type Ending, end, type Headline, type Remark } from "./ending-kinds";
+import { recurring } from "./ending-trouble";
 import { type Claim, type Line, type LineKind, lineOf, type Plot } from "./plot";
 import { harm, rulesOff, unopposed } from "./safety";
 
@@ -26,8 +27,12 @@ export function endingOf(plot: Plot, state: State, isForNewcomer = false): Endin
 /** Lost data and lasting trouble come before what the visitor asked for, and routine comes last. */
 function outcome(plot: Plot, state: State): Ending {
   const leader = workingLeader(state);
+  const loss = overwrite(plot);
+  // Once a retry has succeeded, the overwrite is only one more effect of the trouble.
   const news =
-    overwrite(plot) ??
+    (loss?.headline.kind === "overwritten" ? loss : undefined) ??
+    recurring(plot, state, leader) ??
+    loss ??
     unrest(plot, state, leader) ??
     candidacy(plot, state, leader) ??
     openRequest(plot, state, leader) ??
@@ -50,8 +55,6 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   committed: ["retried", "inherited", "committed"],
   overwrittenRetried: ["retried"],
   replaced: ["won", "wonJoint"],
-  unseated: ["steppedDown"],
-  unstable: ["steppedDown"],
   noWinner: ["splitVote"],
   splitVote: ["splitVote"],
   caughtUp: ["snapshot", "gap", "caughtUp"],
@@ -72,6 +75,7 @@ export type Pointed = Ending & { readonly point: Claim<Remark> | Line | undefine
 
 /** Chooses the sentence that answers what the visitor was trying to find out. */
 export function withPoint(plot: Plot, ending: Ending): Pointed {
+  if (ending.brief) return { ...ending, point: ending.remarks[0] };
   const { headline } = ending;
   const line =
     headline.kind === "defeated"
@@ -95,5 +99,5 @@ export function withPoint(plot: Plot, ending: Ending): Pointed {
 
 /** Whether the point says why, so that a cause from the server has no need to replace it. */
 export function isExplained({ point, remarks }: Pointed): boolean {
-  return remarks.some((one) => one === point && !fillers.includes(one.kind));
+  return remarks.some((one) => one === point && one.kind !== "silent" && !fillers.includes(one.kind));
 }

@@ -11,7 +11,6 @@ const priorities: Partial<Record<LineKind, number>> = {
   appended: minor,
   caughtUp: minor,
   duplicate: minor,
-  randomLoss: minor,
   inherited: essential,
   denied: essential,
   stillLed: essential,

@@ -180,7 +180,8 @@ function unseating(
   const rival = serverOf(state, server);
   if (!server || !rival || leader.transfer === server) return undefined;
   const isOutside = (viewer: Server): boolean => membership(inForce(viewer, state), server) === "outside";
-  const raised = plot.isolated[server] === "candidate" ? "raised" : undefined;
-  const because = isOutside(leader) && !isOutside(rival) ? "removed" : isOpen(state, name, server) ? raised : "deaf";
+  const unheard = plot.unheard[server]?.leader === name ? plot.unheard[server]?.how : undefined;
+  const timedOut = plot.isolated[server] === "candidate" ? "raised" : unheard;
+  const because = isOutside(leader) && !isOutside(rival) ? "removed" : isOpen(state, name, server) ? timedOut : "deaf";
   return { server, leader: name, term: state.algorithm ? ran : term, because, times: (plot.unseated?.times ?? 0) + 1 };
 }

@@ -61,6 +61,6 @@ export type RequestLine =
 
 export type ReadLine = "readBlocked" | "readConfirmed" | "readLease" | "readLocal" | "stale";
 
-export type MessageLine = "randomLoss" | "nextHeartbeat" | "replacedMessage" | "arrivedLate" | "unneeded" | "overtaken";
+export type MessageLine = "duplicated" | "nextHeartbeat" | "replacedMessage" | "arrivedLate" | "unneeded" | "overtaken";
 
 export type ReplicaLine = "gap" | "snapshot" | "caughtUp" | "members";

@@ -1,23 +1,26 @@
-// What became of messages that didn't simply arrive: the dropped, the delayed, the lost and the overtaken.
+// What became of messages that didn't simply arrive: the dropped, the delayed, the duplicated and the overtaken.
 
-import type { EventOf, Flight, State } from "../../wire/protocol";
+import type { EventOf, Flight, Message, State } from "../../wire/protocol";
 import { lastIndex } from "../logs";
 import { nameOf } from "./drops";
-import { type Plot, type Step, say, serverOf, unsay } from "./plot";
+import { lineOf, type Plot, type Request, type Step, say, serverOf, told } from "./plot";
+import { carries } from "./requests";
 
 export function followMessages(plot: Plot, { event, before }: Step): Plot {
   switch (event.kind) {
     case "lost":
     case "delayed": {
-      if (event.reason === "loss") {
-        const times = plot.lostAtRandom + 1;
-        return say({ ...unsay(plot, "randomLoss"), lostAtRandom: times }, { kind: "randomLoss", times, event });
-      }
       // Only the visitor's drops and delays have a line of their own.
       const message = plot.lines.at(-1)?.event === event && flightOf(event, before);
       if (!message) return plot;
       const delayed = event.kind === "delayed" ? [...plot.delayed, message.id] : plot.delayed;
       return { ...plot, delayed, missing: [...plot.missing, message] };
+    }
+    case "duplicated": {
+      const request = plot.lines.at(-1)?.event === event ? undefined : writeIn(plot, event.copy);
+      return request && !lineOf(plot, "duplicated")
+        ? say(plot, { kind: "duplicated", servers: [event.to], requests: [request], event })
+        : plot;
     }
     case "delivered": {
       const message = flightOf(event, before);
@@ -40,6 +43,11 @@ export function followMessages(plot: Plot, { event, before }: Step): Plot {
     default:
       return plot;
   }
+}
+
+/** The write of this story that a message carries to a follower. */
+function writeIn(plot: Plot, { entries = [] }: Message): Request | undefined {
+  return told(plot, "write", "writeOld").find((request) => entries.some((entry) => carries(entry, request)));
 }
 
 function flightOf({ message }: { readonly message: number }, { messages }: State): Flight | undefined {
@@ -71,6 +79,8 @@ function overtaking(plot: Plot, message: Flight, event: EventOf<"delivered">, st
     one.from === from &&
     one.to === to &&
     one.entries?.at(-1)?.index === prevLogIndex &&
-    one.dies === undefined;
+    one.dies === undefined &&
+    // Other entries are overtaken all the time, and the visitor isn't following them.
+    (plot.delayed.includes(one.id) || writeIn(plot, one) !== undefined);
   return state.messages.some(isBehind) ? say(plot, { kind: "overtaken", servers: [to], event }) : plot;
 }

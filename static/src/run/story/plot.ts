@@ -17,6 +17,9 @@ export type Claim<Kind extends string = string> = {
   readonly result?: string | undefined;
   readonly rule?: string | undefined;
   readonly took?: Micros;
+  /** The range of the election timeout. */
+  readonly least?: Micros;
+  readonly most?: Micros;
   readonly changes?: readonly Change[];
   readonly violation?: EventOf<"violation">;
   /** How often it has happened since the last action. */
@@ -57,8 +60,28 @@ export type Unseating = {
   readonly leader: ServerName;
   readonly term: number;
   readonly times: number;
-  readonly because: "removed" | "deaf" | "raised" | undefined;
+  readonly because: "removed" | "deaf" | "raised" | "lost" | "silent" | undefined;
 };
+
+/** A setting that makes servers time out. */
+export type Cause = "heartbeat" | "roundTrip" | "loss" | "narrow";
+
+/** What the current settings have done to the cluster. */
+export type Trouble = {
+  /** The first timeout that a setting explains. */
+  readonly began?: Micros | undefined;
+  readonly causes: readonly Cause[];
+  /** When each server last lost a message from the leader, or of its own election. */
+  readonly hit: Readonly<Record<ServerName, Micros>>;
+  /** One of these timeouts has led to an election. */
+  readonly isChallenged?: boolean;
+  /** The last two step-downs. */
+  readonly ousted: readonly EventOf<"role">[];
+  /** The term of the latest leader that refused pre-votes have protected. */
+  readonly shielded?: number | undefined;
+};
+
+export const noTrouble: Trouble = { causes: [], hit: {}, ousted: [] };
 
 /** The part of the plot that each action resets. */
 type Chapter = {
@@ -76,7 +99,10 @@ type Chapter = {
   readonly missing: readonly Flight[];
   /** The IDs of those that were only delayed. */
   readonly delayed: readonly number[];
-  readonly lostAtRandom: number;
+  /** How many election timers have run out, and how many elections were won. */
+  readonly timeouts: number;
+  readonly wins: number;
+  readonly recurs: boolean;
   /** When the leader crashed that this chapter's first winner replaced. */
   readonly replacedCrash: Micros | undefined;
   /** The longest that a workload's request took, and how many got no result. */
@@ -92,7 +118,9 @@ export const newChapter: Chapter = {
   abandoned: [],
   missing: [],
   delayed: [],
-  lostAtRandom: 0,
+  timeouts: 0,
+  wins: 0,
+  recurs: false,
   replacedCrash: undefined,
   load: { took: 0, failed: 0 },
 };
@@ -127,6 +155,11 @@ export type Plot = Chapter & {
   readonly isolated: Readonly<Record<ServerName, "preCandidate" | "candidate" | undefined>>;
   /** How many elections each server has lost since the last win or fault, although it could reach a majority. */
   readonly defeats: Readonly<Record<ServerName, number>>;
+  /** The working leader that each server last timed out on, and why it heard nothing. */
+  readonly unheard: Readonly<Record<ServerName, { readonly leader: ServerName; readonly how: "lost" | "silent" } | undefined>>;
+  readonly trouble: Trouble;
+  /** The latest changes of settings that are still in force. */
+  readonly settings: readonly Line[];
   /** A rule has been off or a disk lost, so the algorithm's guarantees no longer apply. */
   readonly isUnsafe?: boolean;
   readonly wiped?: readonly ServerName[];
@@ -142,6 +175,9 @@ export const noPlot: Plot = {
   ran: {},
   isolated: {},
   defeats: {},
+  unheard: {},
+  trouble: noTrouble,
+  settings: [],
 };
 
 /** An event, with the states on both sides of it. */
@@ -164,7 +200,7 @@ export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKi
 const maxLines = 12;
 
 /** Nothing follows from these lines, so one can move past later lines to include another server. */
-const movable = /^(overwritten|repaired|caughtUp|futile|denied|overtaken|nextHeartbeat|replacedMessage)/;
+const movable = /^(overwritten|repaired|caughtUp|futile|denied|stillLed|duplicate|appliedTwice|overtaken|nextHeartbeat|replacedMessage)/;
 
 /** Adds a line, or extends one that says the same about other servers or writes. The extended line is only true from
  *  now on, so it goes last. Actions at one instant keep the event that starts their story. */
@@ -174,8 +210,10 @@ export function say(plot: Plot, line: Line): Plot {
     const servers = [...new Set([...(earlier.servers ?? []), ...(line.servers ?? [])])].sort();
     const known = earlier.requests ?? [];
     const requests = [...known, ...(line.requests ?? []).filter(({ id }) => !known.some((one) => one.id === id))];
-    if (servers.length === (earlier.servers?.length ?? 0) && requests.length === known.length) return plot;
-    if (earlier === plot.lines.at(-1) || movable.test(line.kind)) {
+    const hasSameServers = servers.length === (earlier.servers?.length ?? 0);
+    if (hasSameServers && requests.length === known.length) return plot;
+    const readsTheSame = hasSameServers && requests.every((one) => known.some((old) => isAlike(one, old)));
+    if (earlier === plot.lines.at(-1) || movable.test(line.kind) || readsTheSame) {
       const extended = { ...(line.isDeed ? earlier : line), servers, requests, role: earlier.role ?? line.role };
       return { ...plot, lines: [...plot.lines.filter((one) => one !== earlier), extended] };
     }
@@ -195,6 +233,10 @@ export function say(plot: Plot, line: Line): Plot {
 /** Removes the lines of these kinds. */
 export function unsay(plot: Plot, ...kinds: readonly LineKind[]): Plot {
   return { ...plot, lines: plot.lines.filter(({ kind }) => !kinds.includes(kind)) };
+}
+
+function isAlike(a: Request, b: Request): boolean {
+  return (["op", "key", "value", "expect"] as const).every((field) => a[field] === b[field]);
 }
 
 function canMerge(a: Line, b: Line): boolean {

@@ -31,12 +31,13 @@ export function firstWrite({ requests, acted, isUnsafe }: Plot, { servers, workl
   return isUnsafe || workload || servers.length < 2 ? undefined : { kind: "log", requests: [first] };
 }
 
-/** Where an uncommitted write is, and whether a change of leader can lose it (§5.4). */
+/** Where an open request is, and whether a change of leader can lose it (§5.4). */
 export function prospects(plot: Plot, request: Request, state: State): Said {
   const copies = holders(request, state);
   const [holder] = copies;
   const about = { servers: names(copies), requests: [request] };
-  if (holder === undefined) return workingLeader(state) ? undefined : { kind: "waits" };
+  if (request.op === "read") return request.outcome ? undefined : { kind: "unanswered", requests: [request] };
+  if (holder === undefined) return { kind: "unseen", requests: [request] };
   const hasFixedMembers = state.servers.every((one) => inForce(one, state).index === 0);
   if (plot.isUnsafe || !plot.won || !hasFixedMembers || state.algorithm) return { kind: "onlyOn", ...about };
   if (tally(state, holder, (one) => !copies.includes(one)).reached) return { kind: "atRisk", ...about };

@@ -75,6 +75,7 @@ export class Narration extends View {
         ${earlier.length === 0 ? nothing : storyLines(earlier.map((line) => ({ look: `${line.look} ${shown.includes(line) ? "" : "folded"}`, text: this.#line(line, line.text, words) })))}
         ${point && html`<p class="point">${this.#line(point, colored, words)}
           ${earlier.length + later.length === 0 ? nothing : html`<button class="words unfold" type="button" ?data-needed=${hidesLines} aria-expanded=${this.hasAttribute("data-open")} @click=${() => this.#unfold()}>${t("ui.story.all", { n: earlier.length + 1 + later.length })}</button>`}</p>`}
+        ${story?.tally && !sentence ? html`<p class="tally">${story.tally}</p>` : nothing}
         ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later folded`, text: this.#line(line, line.text, words) })))}
         ${sentence && html`<p class="sentence">${marked([sentence])}</p>`}
         ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
