@@ -1,13 +1,14 @@
-// The caption of a story's chapter: the card at the chapter's end, cut down to its action, headline and point.
+// The caption of a story's chapter: the card at the chapter's end, cut down to its action, headline, turns and point.
 
 import type { Past } from "../run/past";
+import { isOfOtherRequest, isPlotTurn } from "../run/story/chapters";
 import type { Headline } from "../run/story/ending-kinds";
 import type { Claim, Line } from "../run/story/plot";
 import type { Micros } from "../wire/protocol";
 import { limits } from "../wire/story";
 import type { Translator } from "./i18n";
 import { narrate } from "./narration";
-import { storyteller, type ToldStory } from "./story";
+import { storyteller, type ToldLine, type ToldStory } from "./story";
 
 /** The action is true from the start of the chapter, and the rest at its end. Each part may be empty. */
 export type Caption = { readonly action: string; readonly headline: string; readonly detail: string };
@@ -15,13 +16,28 @@ export type Caption = { readonly action: string; readonly headline: string; read
 /** These headlines only say that something is still in progress. */
 const interim: readonly Headline[] = ["requested", "copying", "behind"];
 
+/** The kinds of turn that a headline about the same leader or requests states by itself. */
+const stated: Partial<Record<Headline, RegExp>> = {
+  led: /^won(Joint)?$/,
+  replaced: /^won(Joint)?$/,
+  twoLeaders: /^won(Joint)?$/,
+  stranded: /^stranded/,
+  committed: /^committed(Joint)?$/,
+  slow: /^committed(Joint)?$/,
+  overwritten: /^overwritten$/,
+  value: /^read/,
+};
+
 export function captionOf(past: Past, from: Micros, until: Micros, words: Translator): Caption {
   const tellAt = (at: Micros): ToldStory => storyteller(words, true)(past, past.reached(at), past.stateAt(at));
   const { facts, title, lines, point } = tellAt(until);
+  const factOf = (line: ToldLine): Line | undefined => facts.lines[lines.indexOf(line)];
   const deeds = facts.lines.filter(({ isDeed }) => isDeed);
-  const actions = deeds.filter(({ event }) => event.at >= from).flatMap((deed) => sentencesOf(deed, past, words));
+  const acts = deeds.filter(({ event }) => event.at >= from);
+  const action = joined(acts.flatMap((deed) => sentencesOf(deed, past, words)));
   const news = lines.filter(({ event }) => event && event.at >= from && deeds.every((deed) => deed.event !== event));
   const results = lines.filter((line) => line.event === undefined || news.includes(line));
+  const turns = news.filter((line) => isPlotTurn(factOf(line) ?? { kind: "now" }));
   // A point that the previous chapter has made is replaced by what has happened since.
   const previous = from > past.first ? tellAt(from - 1) : undefined;
   const isOld = previous?.title === title;
@@ -31,23 +47,36 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const isRuleOff = facts.headline.kind === "ruleOff";
   const detail =
     (isRepeated || isRuleOff ? news.at(-1) : undefined) ?? results.find((line) => line === point) ?? results.at(-1);
-  const line = detail && facts.lines[lines.indexOf(detail)];
+  const line = detail && factOf(detail);
   const isAside = line && (isOld || interim.includes(facts.headline.kind)) && isUnrelated(facts.headline, line);
-  const repeatsAction = facts.headline.kind === "requested" && actions.length === 1 && deeds.at(-1)?.requests;
-  const whole = {
-    action: joined(actions),
-    headline: isRuleOff || isAside || repeatsAction ? "" : words.t("ui.chapters.headline", { title }),
-    detail: detail?.text ?? "",
-  };
-  // The card names a new leader in its list of lines, which a caption doesn't have.
-  const isNamed = facts.won && (whole.headline + whole.detail).includes(facts.won.server);
-  const win = isNamed ? undefined : news.find(({ event }) => event === facts.won);
+  const repeatsAction = facts.headline.kind === "requested" && acts.length === 1 && deeds.at(-1)?.requests;
+  const isOfOther = [acts, turns.flatMap((turn) => factOf(turn) ?? [])].some((some) =>
+    isOfOtherRequest(facts.headline, some),
+  );
+  const isSilent = isRuleOff || isAside || repeatsAction || isOfOther;
+  const headline = isSilent ? "" : words.t("ui.chapters.headline", { title });
+  const untold = turns.filter((turn) => isSilent || !states(facts.headline, factOf(turn)));
+  // A new leader implies that the old one is gone.
+  const change = news.filter((one) => /^(won|steppedDown|noQuorum|left)/.test(factOf(one)?.kind ?? "")).at(-1);
+  const stepDown = turns.some((turn) => turn === change) ? undefined : change;
+  const told = (...some: readonly (ToldLine | undefined)[]): string =>
+    joined(lines.filter((one) => some.includes(one)).map(({ text }) => text));
+  // The turns are the last to go.
   const versions = [
-    { ...whole, detail: joined([win?.text ?? "", whole.detail]) },
-    whole,
-    whole.headline ? { ...whole, detail: "" } : { ...whole, action: "" },
+    { action, headline, detail: told(...untold, stepDown, detail) },
+    { action, headline, detail: told(...untold, detail) },
+    { action, headline, detail: told(...untold) },
+    { action, headline: "", detail: told(...turns) },
+    { action, headline, detail: "" },
+    { action: "", headline: "", detail: told(detail) },
   ];
-  return versions.find((one) => captionText(one).length <= limits.caption) ?? { ...whole, action: "", detail: "" };
+  const fits = (one: Caption): boolean => captionText(one) !== "" && captionText(one).length <= limits.caption;
+  return versions.find(fits) ?? { action: "", headline, detail: "" };
+}
+
+function states({ kind, leader, requests = [] }: Claim<Headline>, turn: Line | undefined): boolean {
+  if (turn === undefined || !stated[kind]?.test(turn.kind)) return false;
+  return turn.requests?.every(({ id }) => requests.some((one) => one.id === id)) ?? turn.leader === leader;
 }
 
 /** Whether a headline is about servers or requests that a line doesn't mention. */
@@ -59,7 +88,15 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
 }
 
 /** The card says "you", but the reader didn't do it. */
-function sentencesOf({ kind, event, servers = [], times = 1 }: Line, past: Past, words: Translator): readonly string[] {
+function sentencesOf(deed: Line, past: Past, words: Translator): readonly string[] {
+  const { kind, event, servers = [], times = 1 } = deed;
+  if (kind === "settings" || kind === "settingsOf") {
+    // The card's line, with this text in place of its own.
+    const reworded = (key: string): string => (key === `ui.story.${kind}` ? `ui.chapters.${kind}` : key);
+    const voice: Translator = { ...words, first: (keys, args) => words.first(keys.map(reworded), args) };
+    const { facts, lines } = storyteller(voice, true)(past, event.seq, past.stateAt(event.at));
+    return [lines[facts.lines.findIndex((line) => line.event === event)]?.text ?? ""];
+  }
   if (kind === "drop" && times > 1) return [words.t("ui.chapters.dropped", { times, servers })];
   if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
     return [words.t("ui.chapters.timedOut", { servers })];

@@ -4,7 +4,7 @@ import { type Micros, parseEvents } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
 import { eventsKept, type Past } from "../past";
 import { Chronicle } from "./chronicle";
-import type { Line } from "./plot";
+import type { Claim, Line } from "./plot";
 
 export type RunChapter = { readonly from: Micros; readonly lines: readonly Line[] };
 
@@ -14,6 +14,19 @@ export function chaptersOf(past: Past): readonly RunChapter[] {
     .finalPlots()
     .filter(({ lines }) => lines.length > 0)
     .map(({ acted = 0, lines }) => ({ from: Math.max(acted, past.first), lines }));
+}
+
+/** A story can't skip a new leader, or what became of a request. */
+export function isPlotTurn({ kind }: Claim): boolean {
+  return /^(won|stranded|committed|inherited|retried|overwritten|gaveUp|expired|mismatch|read(Confirmed|Lease|Local))/.test(
+    kind,
+  );
+}
+
+/** Whether these lines are about requests, and the claim is about another. A repeated action also lists the earlier ones. */
+export function isOfOtherRequest({ requests = [] }: Claim, lines: readonly Line[]): boolean {
+  const own = lines.flatMap((line) => line.requests?.slice(line.isDeed ? -1 : 0) ?? []);
+  return own.length > 0 && requests.some(({ id }) => own.every((one) => one.id !== id));
 }
 
 /** The index of the chapter that includes a moment, or -1 before the first. */

@@ -3,7 +3,7 @@ import test from "node:test";
 
 import { golden, goldens } from "../../run/goldens";
 import { Past } from "../../run/past";
-import { chaptersOf, turnsOf } from "../../run/story/chapters";
+import { chaptersOf, isOfOtherRequest, isPlotTurn, turnsOf } from "../../run/story/chapters";
 import { fewer, isShort } from "../../short";
 import { limits } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
@@ -47,8 +47,9 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
         const caption = captionOf(past, from, until, words);
         const card = storyteller(words, true)(copy, past.reached(until), past.stateAt(until));
         const { headline, won } = card.facts;
+        const isOfOther = card.facts.lines.some((line) => line.event.at >= from && isOfOtherRequest(headline, [line]));
         if (caption.headline) assert.ok(caption.headline.startsWith(card.title) && headline.kind !== "ruleOff");
-        else if (!["ruleOff", "requested", "copying", "behind"].includes(headline.kind)) {
+        else if (!["ruleOff", "requested", "copying", "behind"].includes(headline.kind) && !isOfOther) {
           const before = storyteller(words, true)(copy, past.reached(from - 1), past.stateAt(from - 1));
           assert.equal(card.title, before.title, "a new outcome keeps its headline");
         }
@@ -142,7 +143,7 @@ test("every outcome on the card has a stop", () => {
   assert.ok(outcomes > 20);
 });
 
-test("a new story stops at the result of each action, and at its setbacks", () => {
+test("a new story stops at the result of each action, its turns and its setbacks", () => {
   let [suggested, all] = [0, 0];
   for (const past of pasts) {
     const draft = new StoryDraft();
@@ -155,11 +156,16 @@ test("a new story stops at the result of each action, and at its setbacks", () =
       const within = (at: number): boolean => from <= at && at < (chapters[i + 1]?.from ?? Infinity);
       const setbacks = setbackKinds.flatMap((setback) => lines.find(({ kind }) => kind.startsWith(setback)) ?? []);
       const own: readonly number[] = stops.filter(within);
-      // The last chapter can also have the run's end.
-      assert.ok(own.length <= 1 + setbacks.length + Number(i === chapters.length - 1), own.join());
+      const turns = lines.filter(isPlotTurn);
+      // A request can have a stop before an earlier one's result, and the last chapter can also have the run's end.
+      const extra = Number(lines[0]?.requests !== undefined) + Number(i === chapters.length - 1);
+      assert.ok(own.length <= 1 + turns.length + setbacks.length + extra, own.join());
       assert.ok(own.length > 0 || !every.some(within), `the action at ${from}`);
-      for (const { event } of setbacks.filter(({ kind }) => kind === "overwritten"))
-        assert.ok(own.some((at) => Math.abs(at - event.at) < 15_000 + longestLag));
+      for (const { event } of turns.filter(({ event }) => within(event.at) && stops.length < limits.chapters))
+        assert.ok(
+          own.some((at) => Math.abs(at - event.at) < 15_000 + longestLag),
+          `${event.kind} at ${event.at}`,
+        );
     }
   }
   assert.ok(suggested < all, `${suggested} of ${all}`);

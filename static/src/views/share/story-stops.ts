@@ -1,7 +1,7 @@
 // The stops that a run offers to a story's author.
 
 import type { Past } from "../../run/past";
-import { chaptersOf } from "../../run/story/chapters";
+import { chaptersOf, isOfOtherRequest, isPlotTurn } from "../../run/story/chapters";
 import type { Micros } from "../../wire/protocol";
 import { captionOf, captionText } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
@@ -19,7 +19,7 @@ export type Stop = {
 };
 
 /** An action's last turning point would hide these, so the first of each kind is a result too. */
-export const setbackKinds = ["overwritten", "violation", "stale", "appliedTwice", "splitVote", "denied"];
+export const setbackKinds = ["violation", "stale", "appliedTwice", "splitVote", "denied"];
 
 /** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
 export const longestEnding: Micros = 3_000_000;
@@ -30,7 +30,7 @@ const lag: Micros = 5_000;
 /** Long enough for a request and its reply. */
 export const longestLag: Micros = 50_000;
 
-/** An action is a stop only if it leads to nothing, and the end only if it says something new. */
+/** An action is a stop only if it leads to nothing or another request ends first, and the end only if it says something new. */
 export function offeredStops(past: Past, end: Micros, words: Translator): readonly Stop[] {
   const chapters = chaptersOf(past);
   const headlineAt = (at: Micros): string => storyteller(words, true)(past, past.reached(at), past.stateAt(at)).title;
@@ -46,13 +46,23 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
       const at = settled(past, earliest, Math.min(turn + longestLag, next - 1, last), words);
       return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
     });
-    const setbacks = setbackKinds.flatMap((setback) => {
-      const first = turns.find(({ kind }) => kind.startsWith(setback));
-      return (first && own.find(({ at }) => at >= first.turn)) ?? [];
-    });
-    const isNews = ({ at }: Pick<Stop, "at">): boolean =>
-      setbacks.every((one) => headlineAt(one.at) !== headlineAt(at));
-    return own.map((stop) => ({ ...stop, isResult: setbacks.includes(stop) || (stop === own.at(-1) && isNews(stop)) }));
+    const setbacks = setbackKinds.flatMap((setback) => lines.find(({ kind }) => kind.startsWith(setback)) ?? []);
+    const needed = [...lines.filter(isPlotTurn), ...setbacks].flatMap(
+      ({ event }) => own.find(({ at }) => at >= event.at) ?? [],
+    );
+    const isNews = ({ at }: Pick<Stop, "at">): boolean => needed.every((one) => headlineAt(one.at) !== headlineAt(at));
+    const offered = own.map((stop) => ({
+      ...stop,
+      isResult: needed.includes(stop) || (stop === own.at(-1) && isNews(stop)),
+    }));
+    // In one caption, the result of an earlier request would read as the result of this one.
+    const deeds = lines.filter(({ isDeed }) => isDeed);
+    const other = lines.find((line) => isPlotTurn(line) && isOfOtherRequest(line, deeds))?.event.at ?? Infinity;
+    if (other <= from || other > (offered.find(({ isResult }) => isResult)?.at ?? 0)) return offered;
+    const before = offered.filter(({ at }) => at < other).at(-1);
+    if (before) return offered.map((stop) => (stop === before ? { ...stop, isResult: true } : stop));
+    const at = Math.min(from + lag, other - 1);
+    return [{ earliest: at, at, key: `${from} action 0`, isResult: true }, ...offered];
   });
   const last = stops.at(-1)?.at;
   const ending = Math.min(end, (last ?? past.first) + longestEnding);

@@ -1,0 +1,79 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import test from "node:test";
+
+import { Past } from "../../run/past";
+import type { Event, Micros, State } from "../../wire/protocol";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import { StoryDraft } from "./story-draft";
+
+type Action = { readonly at: Micros; readonly do: string; readonly [field: string]: unknown };
+
+/** The suggested captions of a run of the default cluster. */
+function captionsOf(seed: number, actions: readonly Action[], until: Micros): readonly string[] {
+  const steps = actions.flatMap((action) => [{ until: action.at }, { action }]);
+  const input = [{ seed, keyframe: true }, ...steps, { until }].map((one) => JSON.stringify(one)).join("\n");
+  const output = execFileSync("go", ["run", "../internal/testkit/storyfacts", "-remote"], { input, maxBuffer: 1e8 });
+  const [start, ...replies]: { state: State; events: Event[] }[] = JSON.parse(`[${String(output).trim().split("\n")}]`);
+  assert.ok(start);
+  const past = new Past(start.state, start.events.at(-1)?.seq ?? 0);
+  past.extend(replies.flatMap(({ events }) => events));
+  const draft = new StoryDraft();
+  draft.follow({ until }, past, translator(en, "en"));
+  return draft.file("en").chapters.map(({ caption }) => String(caption).replaceAll("\u00a0", " "));
+}
+
+function assertTells(captions: readonly string[], expected: readonly RegExp[]): void {
+  assert.equal(captions.length, expected.length, captions.join("\n"));
+  for (const [i, pattern] of expected.entries()) assert.match(captions[i] ?? "", pattern);
+}
+
+const write = (at: Micros, to: string, value: string): Action => ({ at, do: "write", to, key: "x", value });
+
+/** S3 leads, and is left with S1. */
+const partition = [
+  write(443_000, "S3", "1"),
+  {
+    at: 594_000,
+    do: "partition",
+    groups: [
+      ["S3", "S1"],
+      ["S2", "S4", "S5"],
+    ],
+  },
+  write(680_000, "S3", "2"),
+];
+
+test("a story of a partition has the election, and what became of each write", () => {
+  assertTells(captionsOf(2, [...partition, write(1_213_000, "S2", "3"), { at: 1_410_000, do: "healAll" }], 1_750_000), [
+    /^S3 is the leader/,
+    /x to 1\. x = 1 is committed/,
+    /S3 has lost its majority/,
+    /x to 2\. S3 can't commit x = 2/,
+    /^S2 became the leader for term 2/,
+    /sent x = 2 again, and S2 committed the retry/,
+    /x to 3\. x = 3 is committed/,
+    /healed.* x = 2 was overwritten.* S3 .* stepped down/,
+  ]);
+});
+
+test("a request doesn't share a caption with the result of an earlier one", () => {
+  for (const at of [1_020_000, 1_040_000]) {
+    const captions = captionsOf(2, [...partition, write(at, "S2", "3")], 1_750_000);
+    const later = captions.slice(captions.findIndex((one) => one.includes("x to 3")));
+    assert.doesNotMatch(later[0] ?? "", /x = 2/);
+    assert.match(later.join(" "), /committed the retry/);
+    assert.match(later.join(" "), /x = 3 is committed|committed x = 3/);
+  }
+});
+
+test("a caption names the setting that changed", () => {
+  const actions = [
+    { at: 1_000_000, do: "configure", preVote: true },
+    { at: 1_100_000, do: "network", duplicate: 0.2 },
+  ];
+  const captions = captionsOf(2, actions, 1_110_000).join("\n");
+  assert.match(captions, /^The settings changed \(PreVote: on\)\./m);
+  assert.match(captions, /^The settings changed \(Duplication: 20%\)\./m);
+});
