@@ -3,7 +3,7 @@
 import type { Past } from "../run/past";
 import { isOfOtherRequest, isPlotTurn } from "../run/story/chapters";
 import type { Headline } from "../run/story/ending-kinds";
-import type { Claim, Line } from "../run/story/plot";
+import { type Claim, type Line, serverOf } from "../run/story/plot";
 import type { Micros } from "../wire/protocol";
 import { limits } from "../wire/story";
 import type { Translator } from "./i18n";
@@ -34,7 +34,7 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const factOf = (line: ToldLine): Line | undefined => facts.lines[lines.indexOf(line)];
   const deeds = facts.lines.filter(({ isDeed }) => isDeed);
   const acts = deeds.filter(({ event }) => event.at >= from);
-  const action = joined(acts.flatMap((deed) => sentencesOf(deed, past, words)));
+  const action = joined(acts.flatMap((deed) => sentencesOf(deed, past, from, words)));
   const news = lines.filter(({ event }) => event && event.at >= from && deeds.every((deed) => deed.event !== event));
   const results = lines.filter((line) => line.event === undefined || news.includes(line));
   const turns = news.filter((line) => isPlotTurn(factOf(line) ?? { kind: "now" }));
@@ -88,7 +88,7 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
 }
 
 /** The card says "you", but the reader didn't do it. */
-function sentencesOf(deed: Line, past: Past, words: Translator): readonly string[] {
+function sentencesOf(deed: Line, past: Past, from: Micros, words: Translator): readonly string[] {
   const { kind, event, servers = [], times = 1 } = deed;
   if (kind === "settings" || kind === "settingsOf") {
     // The card's line, with this text in place of its own.
@@ -101,7 +101,10 @@ function sentencesOf(deed: Line, past: Past, words: Translator): readonly string
   if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
     return [words.t("ui.chapters.timedOut", { servers })];
   if (event.kind === "crashed") {
-    return (servers.length > 0 ? servers : [event.server]).map((server) => words.t("ui.chapters.crashed", { server }));
+    // The card's line also lists the crashes of the previous chapter.
+    const before = past.stateAt(Math.max(past.first, from - 1));
+    const others = servers.filter((one) => one !== event.server && serverOf(before, one)?.status !== "crashed");
+    return [...others, event.server].sort().map((server) => words.t("ui.chapters.crashed", { server }));
   }
   // A request's line is about its message, which follows the invocation.
   return [narrate(event.kind === "sent" ? (past.event(event.seq - 1) ?? event) : event, words)?.text ?? ""];

@@ -77,3 +77,8 @@ test("a caption names the setting that changed", () => {
   assert.match(captions, /^The settings changed \(PreVote: on\)\./m);
   assert.match(captions, /^The settings changed \(Duplication: 20%\)\./m);
 });
+
+test("a second crash doesn't repeat the first", () => {
+  const crashes = ["S1", "S2"].map((server, i) => ({ at: 1_000_000 + 20_000 * i, do: "crash", server }));
+  assertTells(captionsOf(2, crashes, 1_100_000), [/^S3 is the leader/, /^S1 crashed\. S3/, /^S2 crashed\. S3/]);
+});
