@@ -28,7 +28,7 @@ var Categories = map[sim.Kind]Categorized{
 	sim.Forced:         {Usual: Fault},
 	sim.DiskChanged:    {Usual: Fault},
 	sim.DriftChanged:   {Usual: Fault},
-	sim.Delayed:        {Usual: Fault},
+	sim.Delayed:        {Fault, map[string]Category{"released": Routine}},
 	sim.LinkChanged:    {Fault, map[string]Category{"healed": Repair}},
 	sim.NetworkChanged: {Fault, map[string]Category{"healed": Repair, "followed": Repair}},
 	sim.RuleSet:        {Fault, map[string]Category{"mended": Repair}},
@@ -89,10 +89,6 @@ var byKind = func() (all [256]Categorized) {
 
 // CategoryOf returns the category of an event.
 func CategoryOf(e *sim.Event) Category {
-	// Leaving manual mode gives the waiting messages an arrival time, which delays nothing.
-	if e.Kind == sim.Delayed && e.Action == nil {
-		return Routine
-	}
 	row := &byKind[e.Kind]
 	if row.ByReason != nil {
 		if category, ok := row.ByReason[e.Reason]; ok {

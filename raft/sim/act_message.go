@@ -18,7 +18,7 @@ func (c *Cluster) doManual(a *Action) error {
 			m.Ends = raft.Never
 		case !on && m.Ends == raft.Never:
 			c.schedule(m, c.travel(c.net.on(m.From, m.To)))
-			c.emit(Event{Kind: Delayed, Message: m})
+			c.emit(Event{Kind: Delayed, Reason: "released", Message: m})
 		}
 	}
 	if !on {

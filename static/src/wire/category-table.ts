@@ -3,7 +3,7 @@
 // biome-ignore format: generated
 export const categories: Readonly<Record<string, { usual: string; byReason?: Record<string, string> }>> = {
   lost: {"usual":"routine","byReason":{"dropped":"fault"}},
-  delayed: {"usual":"fault"},
+  delayed: {"usual":"fault","byReason":{"released":"routine"}},
   ruleSet: {"usual":"fault","byReason":{"mended":"repair"}},
   crashed: {"usual":"fault"},
   restarted: {"usual":"repair"},

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isFault } from "../run/category";
 import { state } from "../run/fixtures";
 import { golden, goldens } from "../run/goldens";
 import { eventsKept, Past } from "../run/past";
@@ -31,12 +32,16 @@ function seqs(past: Past, choice: Choice): readonly number[] {
 
 const some: Choice = { groups: new Set(groups), server: "S2" };
 
-test("the groups divide what is listed, and a server's list is part of the whole", () => {
+test("the groups cover what is listed, and a server's list is part of the whole", () => {
   for (const name of goldens) {
     const past = pastOf(name);
     const all = seqs(past, { groups: new Set(groups) });
     const apart = groups.flatMap((group) => seqs(past, { groups: new Set([group]) }));
-    assert.deepEqual([...apart].sort((a, b) => a - b), all);
+    const twice = all.filter((seq) => {
+      const event = past.event(seq);
+      return event !== undefined && event.kind !== "unknown" && groupOf(event) === "messages" && isFault(event);
+    });
+    assert.deepEqual([...apart].sort((a, b) => a - b), [...all, ...twice].sort((a, b) => a - b));
     const of2 = new Set(seqs(past, some));
     assert.ok(of2.size > 0 && of2.size < all.length && [...of2].every((seq) => all.includes(seq)));
   }
@@ -55,6 +60,18 @@ test("a message concerns the servers at both its ends, a vote only its voter", (
   const vote: Event = { seq: 1, at: 1, kind: "vote", server: "S1", for: "S2", term: 1, granted: true };
   assert.deepEqual([sent, delivered, vote].map((event) => listed(event, some)), [true, true, false]);
   assert.equal(groupOf(vote), "elections");
+});
+
+test("Faults lists a message that was dropped or delayed on purpose, but not one that was lost or released", () => {
+  const passage = { seq: 1, at: 1, message: 1, type: "RequestVote", from: "S2", to: "S3" } as const;
+  const events: Event[] = [
+    { ...passage, kind: "lost", reason: "dropped" },
+    { ...passage, kind: "delayed" },
+    { ...passage, kind: "lost", reason: "loss" },
+    { ...passage, kind: "delayed", reason: "released" },
+  ];
+  assert.deepEqual(events.map((event) => listed(event, { groups: new Set(["faults"]) })), [true, true, false, false]);
+  assert.ok(events.every((event) => listed(event, { groups: new Set(["messages"]) })));
 });
 
 test("a listing grows with its past and shrinks with it", () => {

@@ -1,6 +1,7 @@
 // The list of what happened: which events are in it, by kind and by server. It grows with the run and
 // holds seqs only; a sentence is made when it is looked at.
 
+import { isFault } from "../run/category";
 import type { Past, Recorded } from "../run/past";
 import type { Event, ServerName } from "../wire/protocol";
 import { weight, worthTelling } from "./narration";
@@ -69,7 +70,9 @@ export class Listing {
 export function listed(event: Recorded, { groups: chosen, server }: Choice): boolean {
   if (event.kind === "unknown") return false;
   const group = groupOf(event);
-  if (!chosen.has(group) || (group !== "messages" && weight(event) < worthTelling)) return false;
+  const isInGroup = chosen.has(group) && (group === "messages" || weight(event) >= worthTelling);
+  // A message that somebody dropped or delayed is both a message and a fault.
+  if (!isInGroup && !(chosen.has("faults") && isFault(event))) return false;
   return server === undefined || concerns(event, server);
 }
 

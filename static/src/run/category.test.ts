@@ -1,0 +1,14 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { isFault, isRepair } from "./category";
+import { outputLines } from "./go-output";
+
+test("the page and the server agree on which events of the recorded runs are faults and repairs", () => {
+  const lines = outputLines("go test ./internal/clusterfacts -run TestCategoriesOfRecordedRuns", "categories.ndjson");
+  assert.ok(lines.length > 1000);
+  for (const line of lines) {
+    const { event, category } = JSON.parse(line);
+    assert.deepEqual([isFault(event), isRepair(event)], [category === "fault", category === "repair"], line);
+  }
+});
