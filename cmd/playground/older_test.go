@@ -21,10 +21,15 @@ import (
 	"raftplayground/internal/testkit/lms"
 )
 
-// To add a fixture, build the program at a commit, name the executable after the commit, and run:
+// To add a fixture, build the program at a commit, name the executable after the commit, update newestFixture, and run:
 //
 //	go test ./cmd/playground -run TestDataFromOlderVersionsOpens -record /path/to/COMMIT
 var recordWith = flag.String("record", "", "add a fixture to testdata/older by running this executable")
+
+const (
+	newestFixture = "testdata/older/f9ed8094" // the only one that -short opens
+	fixtureBackup = "backup.tar.gz"
+)
 
 // do gives commands, each of which must take effect.
 func (c *child) do(path string, commands ...string) {
@@ -66,9 +71,6 @@ type storedData struct {
 // Its stories and ranges links must replay to the same hashes, and its practice must keep its rungs. Its open polls
 // must keep their votes, and accept more.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a server on the data of each older version")
-	}
 	if *recordWith != "" {
 		recordData(t, *recordWith, filepath.Join("testdata", "older", filepath.Base(*recordWith)))
 	}
@@ -76,49 +78,73 @@ func TestDataFromOlderVersionsOpens(t *testing.T) {
 	if err != nil || len(fixtures) == 0 {
 		t.Fatalf("no fixtures: %v", err)
 	}
+	if testing.Short() {
+		fixtures = []string{newestFixture}
+	}
 	for _, fixture := range fixtures {
 		t.Run(filepath.Base(fixture), func(t *testing.T) {
-			var want storedData
-			raw, err := os.ReadFile(filepath.Join(fixture, "want.json"))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := json.Unmarshal(raw, &want); err != nil || len(want.Sessions) == 0 || len(want.Links) == 0 {
-				t.Fatalf("want.json is incomplete: %v", err)
-			}
 			dir := t.TempDir()
 			if err := os.CopyFS(dir, os.DirFS(filepath.Join(fixture, "data"))); err != nil {
 				t.Fatal(err)
 			}
-			platform, options := lms.Start(t), "-data="+dir
-			if want.Course != nil {
-				platform.ToolKeys = func() jose.JSONWebKeySet { return want.Course.Keys }
-				movePlatform(t, dir, want.Course.Platform, platform.URL)
-				options += platformOption(t, platform)
-			}
-			c := startBy(t, exec.CommandContext(t.Context(), fast(t)), options)
-			defer c.kill()
-			if want.Course != nil {
-				connected{c, platform}.checkCourse(*want.Course)
-				c.checkEdits(want.Course.Results, want.Course.Student)
-			}
-			c.checkStoredData(want)
-			for _, poll := range want.Polls {
-				c.checkPoll(poll)
-			}
-			if want.Homework != nil {
-				c.checkHomework(*want.Homework)
-				c.checkEdits(want.Homework.Results, want.Homework.Unfinished)
-			}
-			if want.Shared != nil {
-				c.checkShared(*want.Shared)
-			}
-			for results, student := range want.Assignments {
-				c.checkEdits(results, student)
-			}
-			checkCertificates(t, filepath.Join(fixture, "certificates"))
+			checkFixture(t, fixture, dir)
 		})
 	}
+}
+
+// A fixture's backup was written by the same commit as its data, and must restore all of it.
+func TestBackupsFromOlderVersionsRestore(t *testing.T) {
+	backups, err := filepath.Glob("testdata/older/*/" + fixtureBackup)
+	if err != nil || len(backups) == 0 {
+		t.Fatalf("no backups: %v", err)
+	}
+	for _, backup := range backups {
+		fixture := filepath.Dir(backup)
+		t.Run(filepath.Base(fixture), func(t *testing.T) {
+			dir := t.TempDir()
+			playground(t, nil, "data", "restore", "-data", dir, backup).want(t, exitOK, "")
+			checkFixture(t, fixture, dir)
+		})
+	}
+}
+
+// checkFixture starts a server on dir, and compares what it serves with what the fixture's version served.
+func checkFixture(t *testing.T, fixture, dir string) {
+	var want storedData
+	raw, err := os.ReadFile(filepath.Join(fixture, "want.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal(raw, &want); err != nil || len(want.Sessions) == 0 || len(want.Links) == 0 {
+		t.Fatalf("want.json is incomplete: %v", err)
+	}
+	platform, options := lms.Start(t), "-data="+dir
+	if want.Course != nil {
+		platform.ToolKeys = func() jose.JSONWebKeySet { return want.Course.Keys }
+		movePlatform(t, dir, want.Course.Platform, platform.URL)
+		options += platformOption(t, platform)
+	}
+	c := startBy(t, exec.CommandContext(t.Context(), fast(t)), options)
+	defer c.kill()
+	if want.Course != nil {
+		connected{c, platform}.checkCourse(*want.Course)
+		c.checkEdits(want.Course.Results, want.Course.Student)
+	}
+	c.checkStoredData(want)
+	for _, poll := range want.Polls {
+		c.checkPoll(poll)
+	}
+	if want.Homework != nil {
+		c.checkHomework(*want.Homework)
+		c.checkEdits(want.Homework.Results, want.Homework.Unfinished)
+	}
+	if want.Shared != nil {
+		c.checkShared(*want.Shared)
+	}
+	for results, student := range want.Assignments {
+		c.checkEdits(results, student)
+	}
+	checkCertificates(t, filepath.Join(fixture, "certificates"))
 }
 
 func (c *child) checkStoredData(want storedData) {
@@ -215,6 +241,9 @@ func recordData(t *testing.T, program, fixture string) {
 				t.Fatal(err)
 			}
 		}
+	}
+	if said, err := exec.CommandContext(t.Context(), program, "data", "backup", "-data", dir, filepath.Join(fixture, fixtureBackup)).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, said)
 	}
 	raw, err := json.MarshalIndent(want, "", "  ")
 	if err != nil {
