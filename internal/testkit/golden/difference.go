@@ -4,48 +4,30 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/pmezard/go-difflib/difflib"
 )
 
 const (
 	maxChanges = 3   // printed for a file
 	maxLines   = 3   // printed for each side of a change
 	maxWidth   = 120 // characters printed of a line
-	lookahead  = 500 // lines searched for the end of a change
 )
 
 // difference lists the first lines that were removed from want (-) or added in got (+), with their line numbers.
 func difference(want, got string) string {
 	old, now := slices.Collect(strings.Lines(want)), slices.Collect(strings.Lines(got))
+	changes := slices.DeleteFunc(difflib.NewMatcher(old, now).GetOpCodes(), func(op difflib.OpCode) bool { return op.Tag == 'e' })
 	var out strings.Builder
-	changes := 0
-	for i, j := 0, 0; i < len(old) || j < len(now); {
-		removed, added := nextChange(old[i:], now[j:])
-		if len(removed)+len(added) == 0 {
-			i, j = i+1, j+1
-			continue
-		}
-		if changes++; changes <= maxChanges {
-			printLines(&out, '-', i+1, removed, added)
-			printLines(&out, '+', j+1, added, removed)
-		}
-		i, j = i+len(removed), j+len(added)
+	for _, change := range changes[:min(len(changes), maxChanges)] {
+		removed, added := old[change.I1:change.I2], now[change.J1:change.J2]
+		printLines(&out, '-', change.I1+1, removed, added)
+		printLines(&out, '+', change.J1+1, added, removed)
 	}
-	if changes > maxChanges {
-		fmt.Fprintf(&out, "(%d of %d changes shown)\n", maxChanges, changes)
+	if len(changes) > maxChanges {
+		fmt.Fprintf(&out, "(%d of %d changes shown)\n", maxChanges, len(changes))
 	}
 	return out.String()
-}
-
-// nextChange returns what precedes the nearest line that both sides have, or everything if they have none nearby.
-func nextChange(old, now []string) (removed, added []string) {
-	for distance := range lookahead {
-		for i := range min(distance+1, len(old)) {
-			if j := distance - i; j < len(now) && old[i] == now[j] {
-				return old[:i], now[:j]
-			}
-		}
-	}
-	return old, now
 }
 
 func printLines(out *strings.Builder, sign rune, number int, lines, others []string) {
