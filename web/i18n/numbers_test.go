@@ -17,7 +17,8 @@ var numbers = []json.Number{
 }
 
 // Writes the formatted numbers. The test of the page's script reads the file and expects the same from Intl.
-func TestNumberFormats(t *testing.T) {
+func TestExportNumberFormats(t *testing.T) {
+	golden.OnlyForExport(t)
 	texts := map[string]text{
 		"ms":     {Other: "{n:ms}"},
 		"plain":  {Other: "{n}"},

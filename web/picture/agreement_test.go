@@ -32,7 +32,8 @@ type drawnMoment struct {
 
 // static/src/views/log/server-drawn.test.ts checks that the page says the same about each of these moments.
 // DRAWN_RUNS chooses more runs.
-func TestMarksOfRandomRuns(t *testing.T) {
+func TestExportMarksOfRandomRuns(t *testing.T) {
+	golden.OnlyForExport(t)
 	var out bytes.Buffer
 	count := 0
 	note := func(cluster *sim.Cluster) {

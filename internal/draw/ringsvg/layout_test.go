@@ -10,7 +10,8 @@ import (
 )
 
 // static/src/views/ring/server-drawn.test.ts checks that the page computes the same layouts.
-func TestLayoutsMatchThePage(t *testing.T) {
+func TestExportLayouts(t *testing.T) {
+	golden.OnlyForExport(t)
 	var lines []string
 	for _, box := range []Box{{Width: 304, Height: 250}, {Width: 360, Height: 300}, {Width: 560, Height: 500}} {
 		for n, sides := range map[int][][]int{2: {{0}, {1}}, 3: {{0, 2}, {1}}, 5: {{0, 1, 4}, {2, 3}}, 7: {{0, 3}, {1, 2}, {4, 5, 6}}, 9: {{0, 2, 4, 8}, {1, 3, 5, 6, 7}}} {

@@ -42,6 +42,14 @@ func Export(t testing.TB, name string, data []byte) {
 	write(t, filepath.Join(folder, t.Name(), name), data)
 }
 
+// OnlyForExport skips a test that checks nothing itself, unless the TypeScript tests have asked for its output.
+func OnlyForExport(t testing.TB) {
+	t.Helper()
+	if os.Getenv("GOLDEN_OUTPUT") == "" {
+		t.Skip("only writes data for the TypeScript tests; make test-unit runs it")
+	}
+}
+
 // Summary returns a line for a golden file that pins data too large to commit.
 func Summary(name string, data []byte) string {
 	sum := sha256.Sum256(data)

@@ -108,7 +108,7 @@ export type Written = { readonly format: string; readonly n: number; readonly en
 
 /** numbers reads how Go writes numbers. */
 export function numbers(): readonly Written[] {
-  const lines = outputLines("go test ./web/i18n -run TestNumberFormats", "numbers.ndjson");
+  const lines = outputLines("go test ./web/i18n -run TestExportNumberFormats", "numbers.ndjson");
   return lines.map((line) => JSON.parse(line) as Written);
 }
 

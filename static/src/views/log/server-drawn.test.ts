@@ -31,7 +31,7 @@ type Moment = Readonly<Record<"large" | "small" | "labels" | "clients", readonly
   readonly state: State;
 };
 
-const moments = outputLines("go test ./web/picture -run TestMarksOfRandomRuns", "drawn.ndjson").map(
+const moments = outputLines("go test ./web/picture -run TestExportMarksOfRandomRuns", "drawn.ndjson").map(
   (line) => JSON.parse(line) as Moment,
 );
 

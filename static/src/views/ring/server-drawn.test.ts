@@ -18,7 +18,7 @@ type Layout = {
 };
 
 test("an image has its servers and clients where the page has them", () => {
-  const lines = outputLines("go test ./internal/draw/ringsvg -run TestLayoutsMatchThePage", "layouts.ndjson");
+  const lines = outputLines("go test ./internal/draw/ringsvg -run TestExportLayouts", "layouts.ndjson");
   for (const line of lines) {
     const layout = JSON.parse(line) as Layout;
     const nameOf = (i: number): string => `S${i + 1}`;
