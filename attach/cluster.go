@@ -10,10 +10,12 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"raftplayground/raft/sim"
 )
 
 // MaxServers is as many as the page can draw.
-const MaxServers = 9
+const MaxServers = sim.MaxServers
 
 // DirVariable names, in the environment of each server, a directory of its own. It outlives a crash and is empty when the run begins.
 const DirVariable = "RAFT_DIR"

@@ -49,6 +49,7 @@ var cheapRoutes = []string{
 	"GET /privacy",
 	"GET /accessibility",
 	"GET /licences",
+	"GET /licenses",
 	"GET /example",
 	"GET /open",
 	"GET /m/{name}",

@@ -20,6 +20,9 @@ func TestLicencesPage(t *testing.T) {
 			}
 		}
 	}
+	if alias := s.get("/licenses"); alias.Header.Get("Location") != "/licences" {
+		t.Errorf("/licenses answers %s", alias.Status)
+	}
 	if cluster := s.get("/s/" + s.create(`{}`).ID); !strings.Contains(cluster.body, `<a href="/licences"`) {
 		t.Error("the help has no link to the licences")
 	}

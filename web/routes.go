@@ -82,6 +82,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(anyOrigin).Get("/glossary.json", h.pages.GlossaryJSON)
 	r.Get("/accessibility", h.pages.Accessibility)
 	r.Get("/licences", h.pages.Licenses)
+	r.Get("/licenses", h.pages.Alias("/licences"))
 
 	// Session API
 	r.With(r.sameSite).Post("/api/sessions", h.api.Create)

@@ -5,11 +5,9 @@ import (
 	"strconv"
 
 	"raftplayground/internal/export/site/engine"
+	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
-
-// maxServers is the largest cluster that an embed accepts.
-const maxServers = 9
 
 // addEmbeds prerenders what readers see before they start a lesson or a cluster. A static host ignores the query, so each
 // picture needs a separate path. static/src/wire/prerendered.ts finds them.
@@ -19,7 +17,7 @@ func (s *Site) addEmbeds(ctx context.Context, e *engine.Engine, files Files, pag
 			return nil, err
 		}
 	}
-	for n := range maxServers {
+	for n := range sim.MaxServers {
 		servers := strconv.Itoa(n + 1)
 		path := "/embed/servers/" + servers
 		embeds, err := renderAs(ctx, e, path, "/embed?servers="+servers)
