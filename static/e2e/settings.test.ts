@@ -57,9 +57,9 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
   const { term } = await v.leader();
   await v.open("settings");
   await drag(v, "latency", 10, 25);
-  await shows(v, "latency", 300, 310);
+  await shows(v, "latency", 300, 300);
   await v.stream.event("the latency", (e) => e.kind === "network");
-  assert.deepEqual(changes(v), [{ do: "network", latency: 300_000 }]);
+  assert.deepEqual(changes(v), [{ do: "network", latency: 300_000, jitter: 0 }]);
   await v.page.locator(".bench > .card", { hasText: "Latency: 300" }).waitFor();
   await v.act({ do: "speed", x: 2 });
   await v.page.waitForFunction((first) => {
@@ -82,7 +82,7 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
 });
 
 test("one gesture is one Undo, and the controls follow the clock", async ({ still }) => {
-  const v = await still();
+  const v = await still({ viewport: { width: 1366, height: 650 } });
   await v.elect();
   await v.open("settings");
   await handles(v, "heartbeat").focus();
@@ -99,8 +99,12 @@ test("one gesture is one Undo, and the controls follow the clock", async ({ stil
   await shows(v, "heartbeat", 50);
   await v.act({ do: "seek", at: 2_000_000 });
   await shows(v, "heartbeat", 100);
+  const before = await handles(v, "heartbeat").boundingBox();
   await v.page.getByTestId("undo").click();
   await shows(v, "heartbeat", 50);
+  await v.page.locator("[data-branched]").waitFor();
+  await v.drawn();
+  assert.deepEqual(await handles(v, "heartbeat").boundingBox(), before, "the notice doesn't move the sliders");
 });
 
 test("every control is named, reached and changed by keyboard", async ({ still }) => {
@@ -178,10 +182,17 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
   still,
 }) => {
   const v = await still({ ...phone, colorScheme: "dark", reducedMotion: "reduce" }, { lang: "zh" });
-  await led(v);
+  await v.act({ do: "write", key: "x", value: "1", to: await led(v) });
+  await v.page.locator("pg-stored table").waitFor();
   const moves = () => v.page.locator(".moves").boundingBox();
   const before = await moves();
   await v.open("settings");
+  await v.page.locator("pg-stored table").waitFor({ state: "detached" });
+  const [track, row, controls] = await Promise.all(
+    [handles(v, "loss"), panel(v).locator(".ticks"), panel(v).locator(".controls")].map((one) => one.boundingBox()),
+  );
+  assert.ok(track && track.width > phone.viewport.width / 2);
+  assert.ok(row && controls && row.y + row.height <= controls.y + controls.height, "PreVote is in view");
   await handles(v, "loss").tap();
   await toggle(v, "preVote").tap();
   await v.stream.event("the options", (e) => e.kind === "options");

@@ -124,6 +124,19 @@ test("a double tap acts once, on the tour and after it", async ({ visit }) => {
   assert.equal(await hears(v.page.locator('pg-next [data-step="crash"]')), false);
 });
 
+test("on a phone, the way back to the tour moves into the card's menu after the first action", async ({ visit }) => {
+  const v = await visit(undefined, { viewport: { width: 390, height: 664 } });
+  await slowDown(v);
+  await advance(v, 1);
+  await v.button("ui.tour.explore").click();
+  await v.button("ui.tour.resume").waitFor();
+  await v.page.locator('pg-next [data-step="crash"]').click();
+  await v.button("ui.tour.resume").waitFor({ state: "hidden" });
+  await v.button("ui.next.more").click();
+  await v.button("ui.tour.resume").click();
+  await shows(v, 1);
+});
+
 test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {
   const v = await visit();
   await slowDown(v);

@@ -10,6 +10,8 @@ export type Setup = {
   readonly preset: (typeof presetTable)[number] | undefined;
   /** Whether the menu lists the presets. */
   readonly listsPresets?: boolean;
+  /** The settings that it takes over from another cluster, as the JSON of POST /new. */
+  readonly config?: string;
 };
 
 /** A run doesn't record its preset, but no two presets have the same timers. */
@@ -24,15 +26,27 @@ export function setupOf({ servers, algorithm, electionTimeout, heartbeat }: Stat
 }
 
 /** setupForm returns the fields of POST /new. */
-export function setupForm({ servers, algorithm, preset }: Setup): Record<string, string> {
-  return { servers: String(servers), ...(preset === undefined ? { algorithm } : { system: preset.id }) };
+export function setupForm({ servers, algorithm, preset, config }: Setup): Record<string, string> {
+  const kind = preset === undefined ? { algorithm } : { system: preset.id };
+  return { servers: String(servers), ...kind, ...(config && { config }) };
+}
+
+/** A cluster that differs only in size keeps the settings, so that the two can be compared. Any other starts afresh. */
+export function withSettingsOf(state: State, draft: Setup): Setup {
+  const { servers, algorithm, preset } = setupOf(state);
+  const isResized = draft.servers !== servers && draft.algorithm === algorithm && draft.preset === preset;
+  return isResized ? { ...draft, config: JSON.stringify(settingsOf(state)) } : draft;
+}
+
+function settingsOf({ algorithm, options, network, electionTimeout, heartbeat, diskWrite }: State): object {
+  return { algorithm, ...options, ...network, electionTimeout, heartbeat, diskWrite };
 }
 
 /** The fields of POST /new for a cluster with the size and the cluster-wide settings that this one has now. */
 export function sameSettingsForm(state: State): Record<string, string> {
-  const { servers, algorithm, options, network, electionTimeout, heartbeat, diskWrite, broken } = state;
+  const { servers, algorithm, broken } = state;
   const rules = { [algorithm ? "brokenPaxos" : "broken"]: broken.join() };
-  const config = { algorithm, ...options, ...network, electionTimeout, heartbeat, diskWrite, ...rules };
+  const config = { ...settingsOf(state), ...rules };
   const { preset } = setupOf(state);
   return { servers: String(servers.length), ...(preset && { system: preset.id }), config: JSON.stringify(config) };
 }

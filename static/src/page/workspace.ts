@@ -91,6 +91,7 @@ export class Workspace {
     this.#question = question?.id;
     return {
       ...(this.#size ?? usualSituation(panels)),
+      windowHeight: innerHeight,
       panels,
       inspected: this.#inspected,
       servers: state.servers.length,

@@ -64,10 +64,13 @@ test("every quantity shows the number that was typed, at both of its bounds", ()
   }
 });
 
-test("the lower handle moves a whole range, and the upper one sets its width", () => {
+test("a handle moves alone until it meets the other, and the lower one then takes the range along", () => {
+  assert.deepEqual(dragged("latency", [10, 200], 0, 50), [50, 200]);
+  assert.deepEqual(dragged("latency", [100, 200], 0, 5), [5, 200]);
+  assert.deepEqual(dragged("latency", [10, 20], 0, 200), [200, 200]);
+  assert.deepEqual(dragged("electionTimeout", [150, 300], 0, 250), [250, 300]);
   assert.deepEqual(dragged("electionTimeout", [150, 300], 0, 1000), [1000, 2000]);
-  assert.deepEqual(dragged("electionTimeout", [150, 5000], 0, 2000), [2000, 5000]);
-  assert.deepEqual(dragged("latency", [10, 20], 0, 200), [200, 210]);
+  assert.deepEqual(dragged("electionTimeout", [150, 5000], 0, 6000), [6000, 12_000]);
   assert.deepEqual(dragged("electionTimeout", [150, 300], 1, 200), [150, 200]);
   assert.deepEqual(dragged("electionTimeout", [150, 300], 1, 20), [150, 150]);
   assert.deepEqual(dragged("heartbeat", [50], 0, 80), [80]);

@@ -64,17 +64,17 @@ export function changeOf(name: Quantity, numbers: readonly number[]): Change {
 }
 
 /**
- * The numbers after a handle has moved. The lower handle takes the upper one along, so that one gesture moves a range.
- * A timeout keeps its proportions, because a range that is narrow for its size splits votes (§5.2). Twice the minimum
- * is wide enough, so a wider range doesn't grow.
+ * The numbers after a handle has moved. The lower handle moves alone until it meets the upper one, and then takes it
+ * along, so that one gesture moves a range. A timeout then keeps its proportions, because a range that is narrow for its
+ * size splits votes (§5.2). Twice the minimum is wide enough.
  */
 export function dragged(name: Quantity, numbers: readonly number[], handle: number, to: number): readonly number[] {
   const [low = 0, high] = numbers;
   if (high === undefined) return [to];
   if (handle === 1) return [low, Math.max(low, to)];
-  const carried =
-    name === "latency" ? to + high - low : Math.min(Number(((to * high) / low).toPrecision(3)), Math.max(high, 2 * to));
-  return [to, tidy(Math.min(Math.max(to, carried), hourMs))];
+  if (to <= high || name === "latency") return [to, Math.max(to, high)];
+  const carried = Number((to * Math.min(2, high / low)).toPrecision(3));
+  return [to, Math.min(Math.max(to, carried), hourMs)];
 }
 
 /** The numbers after one was typed, or why the text is refused. */
@@ -88,9 +88,8 @@ export function typed(
   const value = parseNumber(text, unit);
   if (!(value >= least && value <= most) || (unit === "" && !Number.isInteger(value)))
     return { refusal: [unit === "" ? "ui.settings.needsWhole" : "ui.settings.needsNumber", { least, most }] };
-  const [low = 0, high] = numbers;
-  if (field === 1) return value < low ? { refusal: ["ui.settings.order"] } : { numbers: [low, value] };
-  return { numbers: high !== undefined && value <= high ? [value, high] : dragged(name, numbers, 0, value) };
+  if (field === 1 && value < (numbers[0] ?? 0)) return { refusal: ["ui.settings.order"] };
+  return { numbers: dragged(name, numbers, field, value) };
 }
 
 /** Reads a number as people type it: with full-width digits, thousands separators, a decimal comma or its unit. */

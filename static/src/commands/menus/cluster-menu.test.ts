@@ -11,7 +11,7 @@ import { experiments } from "./experiments";
 function formAfter(from: ReturnType<typeof state>, ...labels: readonly string[]): Record<string, string> {
   let setup = setupOf(from);
   for (const label of [...labels, "Start a new cluster"]) {
-    const actions = clusterGroups(setup, false, acting()).flatMap((group) => group.actions);
+    const actions = clusterGroups(setup, false, acting({ state: from })).flatMap((group) => group.actions);
     const intent = actions.find((action) => action.label === label)?.intent;
     assert.ok(intent !== undefined && "setup" in intent, label);
     setup = intent.setup;
@@ -20,16 +20,26 @@ function formAfter(from: ReturnType<typeof state>, ...labels: readonly string[])
 }
 
 test("a new cluster keeps the choices that weren't changed", () => {
-  assert.deepEqual(formAfter({ ...state(), algorithm: "paxos" }, "9"), { servers: "9", algorithm: "paxos" });
+  const choices = ({ config: _, ...rest }: Record<string, string>): object => rest;
+  assert.deepEqual(choices(formAfter({ ...state(), algorithm: "paxos" }, "9")), { servers: "9", algorithm: "paxos" });
   for (const {
     id,
     timers: [low, high, heartbeat],
   } of presetTable) {
-    assert.deepEqual(formAfter({ ...state(), electionTimeout: [low, high], heartbeat }, "7"), {
+    assert.deepEqual(choices(formAfter({ ...state(), electionTimeout: [low, high], heartbeat }, "7")), {
       servers: "7",
       system: id,
     });
   }
+});
+
+test("another number of servers keeps the settings, and the same number or a preset starts afresh", () => {
+  const usual = state();
+  const tuned = state({ network: { ...usual.network, loss: 0.3 }, options: { ...usual.options, preVote: true } });
+  const { loss, preVote, heartbeat } = JSON.parse(formAfter(tuned, "7")["config"] ?? "{}");
+  assert.deepEqual([loss, preVote, heartbeat], [0.3, true, usual.heartbeat]);
+  for (const labels of [[], ["7", "etcd"], ["7", "Multi-Paxos"]])
+    assert.equal(formAfter(tuned, ...labels)["config"], undefined, labels.join());
 });
 
 test("a preset and Multi-Paxos replace each other", () => {

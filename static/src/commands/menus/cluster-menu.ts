@@ -4,7 +4,7 @@ import { type Action, does, offered } from "../action";
 import type { Context } from "../context";
 import type { Dialog, Intent } from "../intent";
 import { presetTable } from "../preset-table";
-import type { Setup } from "../setup";
+import { type Setup, withSettingsOf } from "../setup";
 import type { Group } from "./menus";
 import { networkSettings } from "./palette";
 
@@ -18,7 +18,7 @@ function action(label: string, intent: Intent, more: Partial<Action> = {}): Acti
   return { label, verb: "", intent, why: undefined, ...more };
 }
 
-function setupGroups(draft: Setup, inClass: boolean, { words: { t } }: Context): readonly Group[] {
+function setupGroups(draft: Setup, inClass: boolean, { state, words: { t } }: Context): readonly Group[] {
   const choice = (label: string, change: Partial<Setup>, more: Partial<Action>): Action =>
     action(label, { kind: "draft", setup: { ...draft, ...change } }, more);
   const sizes = [...new Set([2, 3, 4, 5, 6, 7, 8, 9, draft.servers])]
@@ -39,11 +39,12 @@ function setupGroups(draft: Setup, inClass: boolean, { words: { t } }: Context):
   const more = draft.listsPresets
     ? action(t("ui.setup.compare"), { kind: "systems" })
     : choice(t("ui.setup.others"), { listsPresets: true }, {});
+  const start = action(t("ui.systems"), { kind: "newCluster", setup: withSettingsOf(state, draft) });
   return [
     { title: t("ui.setup.servers"), row: true, actions: [...sizes, action(t("ui.setup.ranges"), { kind: "ranges" })] },
     { title: t("ui.setup.algorithm"), row: true, actions: algorithms },
     { title: t("ui.setup.preset"), row: true, actions: [...presets, more] },
-    { title: "", row: true, actions: [action(t("ui.systems"), { kind: "newCluster", setup: draft })] },
+    { title: "", row: true, actions: [start] },
   ];
 }
 

@@ -43,6 +43,7 @@ function inWindow(width: number, height: number, model: Model): Situation {
   return {
     width,
     height: height - 108,
+    windowHeight: height,
     panels,
     inspected: inInspector(panels),
     servers: servers.length,

@@ -18,6 +18,8 @@ export type Situation = {
   /** The space between the header and the time bar. All lengths are in CSS pixels. */
   readonly width: number;
   readonly height: number;
+  /** Unlike `height`, this stays the same when a notice appears. */
+  readonly windowHeight?: number;
   readonly panels: readonly Panel[];
   /** What is open in the inspector, the most recent last. */
   readonly inspected: readonly Inspected[];
@@ -87,16 +89,16 @@ const largeTextZoom = 1.35;
 /** The table has taller rows only if the inspector still gets this many times what it needs. */
 const roomyInspector = 1.75;
 
-/** The table's share of the height. */
-const aboveSettings = 0.39;
+/** The table's share of the window's height. */
+const aboveSettings = 0.32;
 
 /** The timeline has toolbars and a lane for each server and client: see heightOf in spacetime/picture.ts. */
 const stripSize = { width: 500, least: 160 };
 const timelineHeight = { frame: 120, lane: 19, share: 0.32, most: 320 };
 const outputHeight = { least: 240, share: 0.48 };
 
-export function arrange({ screen = 1, width, height, ...rest }: Situation): Arrangement {
-  const small = arrangeUnscaled({ ...rest, width: width / screen, height: height / screen });
+export function arrange({ screen = 1, width, height, windowHeight = height, ...rest }: Situation): Arrangement {
+  const small = arrangeUnscaled({ ...rest, width: width / screen, height: height / screen }, windowHeight / screen);
   if (screen === 1) return small;
   const scaled = (length: number): number => Math.floor(screen * length);
   const boxes = Object.entries(small.boxes).map(([part, box]) => [
@@ -107,7 +109,7 @@ export function arrange({ screen = 1, width, height, ...rest }: Situation): Arra
   return { ...small, margin, card, zoom: screen * small.zoom, boxes: Object.fromEntries(boxes) };
 }
 
-function arrangeUnscaled(situation: Situation): Arrangement {
+function arrangeUnscaled(situation: Situation, windowHeight: number): Arrangement {
   const { table, isLargeText } = situation;
   const margin = situation.width < tightWindow || isLargeText ? gap : 2 * gap;
   const { least, share, most } = isLargeText ? cardWidth.large : cardWidth.usual;
@@ -130,11 +132,11 @@ function arrangeUnscaled(situation: Situation): Arrangement {
     : room.hasInspector
       ? [besideInspector(1), besideInspector(roomyInspector)]
       : [top, top];
-  // Above Settings, the table keeps one height, so that a new server doesn't move the controls.
+  // Above Settings, the table keeps one height, so that a new server or a notice doesn't move the controls.
   const fixed =
     isStacked || !situation.inspected.includes("settings")
       ? undefined
-      : clamp(room.leastTable, aboveSettings * height, allowed);
+      : clamp(room.leastTable, aboveSettings * windowHeight, allowed);
   const fitted = tableSize(situation, across, scale, fixed ?? allowed, fixed ?? spare);
   const size = { ...fitted, height: fixed ?? fitted.height };
   const corner = isStacked

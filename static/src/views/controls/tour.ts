@@ -102,6 +102,8 @@ export class Tour extends View {
 
   override draw(model: Model): void {
     super.draw(model);
+    const { bookmark } = this.#progress;
+    this.toggleAttribute("data-acted", bookmark !== undefined && hasOwnRun(model, bookmark));
     const wait = idleMs + (model.state.messages.length > 0 ? landingMs : 0);
     if (!this.#isOn || !model.playing || model.status !== "open" || performance.now() < this.#activeAt + wait) return;
     this.raise({ kind: "autoplay", do: "stop" });
@@ -176,12 +178,11 @@ export class Tour extends View {
   #resume(): void {
     const { bookmark, ...rest } = this.#progress;
     if (bookmark === undefined || this.model === undefined) return;
-    const { story, state, travel } = this.model;
-    const hasOwnRun =
-      !story || !followsScript(story.facts.deeds, state) || bookmarkOf(state, 0).actions !== bookmark.actions;
+    const { travel } = this.model;
+    const keepsRun = hasOwnRun(this.model, bookmark);
     void this.#run(async (session) => {
       await returnTo(bookmark, session);
-      this.#progress = { ...rest, ...(hasOwnRun && { kept: travel.branch ?? 1 }) };
+      this.#progress = { ...rest, ...(keepsRun && { kept: travel.branch ?? 1 }) };
       this.#isOn = this.#wantsFocus = true;
       this.raise({ kind: "dismiss" });
     });
@@ -207,6 +208,11 @@ export class Tour extends View {
     await steps({ send }).catch(() => undefined);
     this.removeAttribute("data-busy");
   }
+}
+
+/** Whether the visitor has acted since leaving the tour. */
+function hasOwnRun({ story, state }: Model, bookmark: Bookmark): boolean {
+  return !story || !followsScript(story.facts.deeds, state) || bookmarkOf(state, 0).actions !== bookmark.actions;
 }
 
 function isFinished(state: State): boolean {

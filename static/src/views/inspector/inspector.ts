@@ -88,10 +88,10 @@ export class Inspector extends View {
     return html`
       <h2><span class="badge ${server.role} ${server.status}"></span>${server.server} · <span ?data-changed=${standingChanged}>${standing(server, model.state, words)}</span></h2>
       ${this.#actions(server, model)}
-      ${peers(server, marked, words)}
       <dl class="facts" @keydown=${rove}>
         ${rows.map(({ value, of }, i) => factRow(names[i], value, of.some((field) => marked.has(field))))}
       </dl>
+      ${peers(server, marked, words)}
       ${changes.length === 0 ? nothing : html`<p class="hint" data-testid="changed"><span class="mark" aria-hidden="true">◆</span> ${words.t("ui.inspector.changed", { names: changes.join(words.t("ui.separator")) })}</p>`}
       ${machine(server, marked, words)}
     `;
@@ -133,7 +133,7 @@ function operations(all: readonly Operation[], words: Translator): TemplateResul
   const { t } = words;
   const last = all.slice(-operationsListed).reverse();
   return html`
-    <h2>${t("ui.operations")}</h2>
+    <h3>${t("ui.operations")}</h3>
     ${last.length === 0
       ? html`<p class="hint">${t("ui.operations.none")}</p>`
       : html`

@@ -194,9 +194,11 @@ export class Stored extends TableView {
   }
 }
 
-/** The Logs panel is this table, enlarged. */
+/** The Logs panel is this table, enlarged. On a phone, the ring above Settings needs the table's room. */
 function isWanted(model: Model): boolean {
-  return (hasTable(model) || model.arrangement?.boxes.table !== undefined) && !model.panels.includes("logs");
+  const { panels, arrangement, lesson } = model;
+  if (panels.includes("settings") && !lesson && matchMedia("(max-width: 699px)").matches) return false;
+  return (hasTable(model) || arrangement?.boxes.table !== undefined) && !panels.includes("logs");
 }
 
 /** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */

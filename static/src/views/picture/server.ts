@@ -35,6 +35,8 @@ export function serverShape(
 ): TemplateResult {
   const { name, role, status = "up", detail = "" } = server;
   const inner = radius - (small ? 4.5 : 8);
+  const isTiny = radius < 24 && detail !== "";
+  const [nameY, detailY] = isTiny ? [-1.5, 10] : small ? [-2.5, 11] : [-3, 15];
   return svg`
     <g class="server ${role ?? "learner"} ${status} ${server.stale ? "stale" : ""}" ?data-selected=${server.selected}
       data-server=${name} data-role=${role ?? nothing} data-term=${server.term ?? nothing} data-status=${status}
@@ -48,7 +50,7 @@ export function serverShape(
       <circle class="disc" r=${inner} />
       ${role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
       ${server.around}
-      <text class="name" translate="no" y=${detail === "" ? 6 : small ? -2.5 : -3}>${name}</text> <text class="term" y=${small ? 11 : 15}>${detail}</text>
+      <text class="name" ?data-tiny=${isTiny} translate="no" y=${detail === "" ? 6 : nameY}>${name}</text> <text class="term" y=${detailY}>${detail}</text>
     </g>`;
 }
 

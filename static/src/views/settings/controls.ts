@@ -52,6 +52,10 @@ export function counter(name: Count, form: Form): TemplateResult {
   return html`<label class="quantity counter" data-setting=${name}><span>${label}</span>${field(name, 0, label, form)}</label>`;
 }
 
+/** Evenly spaced along a track. Each step of the times is a decade of `timeStops`. */
+const timeScale = ["1 ms", "10", "100", "1 s", "10 s"];
+const shareScale = ["0", "25", "50", "75", "100"];
+
 export function slider(name: Exclude<Quantity, Count>, form: Form): TemplateResult {
   const { t } = form.words;
   const { unit } = quantities[name];
@@ -65,7 +69,10 @@ export function slider(name: Exclude<Quantity, Count>, form: Form): TemplateResu
         ${labels.map((label, i) => html`${i > 0 ? "–" : nothing}${field(name, i, `${label} (${unit})`, form)}`)}
         <span class="unit" aria-hidden="true">${unit}</span>
       </span>
-      <span class="handles" data-unit=${unit} ?data-range=${isRange}>${labels.map((label, i) => handle(name, i, label, form))}</span>
+      <span class="handles" ?data-range=${isRange}>
+        ${labels.map((label, i) => handle(name, i, label, form))}
+        <span class="scale" aria-hidden="true">${(unit === "ms" ? timeScale : shareScale).map((text) => html`<span>${text}</span>`)}</span>
+      </span>
     </div>
   `;
 }
@@ -81,6 +88,7 @@ function field(name: Quantity, i: number, label: string, form: Form): TemplateRe
   };
   // Not `live`: a running cluster redraws the panel while someone types.
   return html`<input type="text" inputmode="decimal" autocomplete="off" aria-label=${label} .value=${String(numbers[i])}
+    .style=${`--digits: ${String(numbers[i]).length}`}
     @focus=${({ target }: Event) => (target as HTMLInputElement).select()} @change=${changed} />`;
 }
 

@@ -92,7 +92,7 @@ export class Settings extends View {
         <h3 ?data-owner=${owner !== undefined}>${owner ?? t(tabs.length > 1 ? "ui.panel.settings" : `ui.settings.${tab}`)}</h3>
         ${tabs.length > 1 ? tabList(t("ui.panel.settings"), tabs, tab, choose) : nothing}
       </div>
-      <div class="controls" role=${tabs.length > 1 ? "tabpanel" : "group"} aria-label=${t(`ui.settings.${tab}`)}>
+      <div class="controls" data-shows=${tab} role=${tabs.length > 1 ? "tabpanel" : "group"} aria-label=${t(`ui.settings.${tab}`)}>
         ${tab === "members" ? this.#members.view(model) : [this.#controls(tab, model), this.#overrides(model)]}
       </div>
       <p class="said" role="status">${this.#refusal}</p>
