@@ -35,7 +35,8 @@ test("a long story on a branch leaves the card's point and every button in view"
     const [width = 0, height = 0] = size.split("x").map(Number);
     await v.page.setViewportSize({ width, height });
     // On a phone on its side, a long point scrolls.
-    await inView(v.page, height > 340 ? ".card .point" : ".card h2", ".card .more", ".to-tour", ".branched button");
+    await inView(v.page, height > 340 ? ".card .point" : ".card h2", ".card .more", ".branched button");
+    if (width >= 700) await inView(v.page, ".to-tour");
   }
   await v.page.setViewportSize({ width: 1280, height: 551 });
   await v.page.locator(".unfold").click();

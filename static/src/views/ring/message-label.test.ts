@@ -28,6 +28,13 @@ test("a message says what counts about it", () => {
 const view = (now: Partial<State>, more = {}) => ({ state: state(now), words: translator(en, "en"), ...more }) as Model;
 const flight = (id: number, type: string, more = {}): Flight => ({ id, type, from: "S1", to: "S2", sent: 0, arrives: 10, ...more });
 
+test("while trouble recurs, votes lose their words, and other messages keep theirs", () => {
+  const messages = [flight(1, "RequestVote"), flight(2, "PreVoteReply"), flight(3, "RequestVoteReply", { voteGranted: true }), flight(4, "AppendEntriesReply")];
+  const says = (recurs: boolean) => messages.map((one) => wordFor(one, view({}, { story: { facts: { recurs } }, detailed: true })));
+  assert.deepEqual(says(false), ["vote?", "no", "yes", "rejected"]);
+  assert.deepEqual(says(true), ["", "", "", "rejected"]);
+});
+
 test("a vote that comes too late loses its word, except in the detailed view", () => {
   const says = (role: Server["role"], detailed = false) => wordFor(flight(1, "RequestVoteReply", { voteGranted: true }), view({ servers: [server("S1"), server("S2", { role })] }, { detailed }));
   assert.deepEqual([says("candidate"), says("leader"), says("leader", true)], ["yes", "", "yes"]);

@@ -3,6 +3,7 @@
 import { entryAt } from "../../run/entries";
 import { contradiction, isAskedToWrite, isWritten } from "../../run/logs";
 import type { Past } from "../../run/past";
+import { isRecurring } from "../../run/story/trouble";
 import type { Flight, Message, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
@@ -145,6 +146,8 @@ export function messageLabel(message: Message, words: Pick<Translator, "t" | "fi
 
 /** The word on a message's mark. A routine message has none, and its mark is small. */
 export function wordFor(message: Message, model: Model): string {
+  // In a storm, the words of votes would bury the ring, and the candidates' labels count them anyway.
+  if (isRecurring(model.story?.facts) && family(glyphOf(message)) === "vote" && message.type !== "TimeoutNow") return "";
   // Lessons and the detailed view discuss single messages.
   const isBrief = !model.detailed && model.lesson === undefined;
   return isBrief && distracts(message, model.state) ? "" : spoken(message, model);

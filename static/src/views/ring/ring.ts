@@ -5,6 +5,7 @@ import { guard } from "lit-html/directives/guard.js";
 
 import { pictureZoom } from "../../browser/large-type";
 import { whyNot } from "../../commands/obstacles";
+import { isRecurring } from "../../run/story/trouble";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
 import { serverLabel } from "../picture/server";
@@ -94,6 +95,7 @@ export class Ring extends View {
       control,
       model.scene,
       model.viewpoint,
+      isRecurring(model.story?.facts),
       // After a reload, the past arrives later than the state.
       model.past.lineage,
     ];
