@@ -56,6 +56,7 @@ type teacherFrame struct {
 	Story     *shownStory     `json:"story,omitempty"`
 	Question  *questionFrame  `json:"question,omitempty"`
 	Prepared  []preparedFrame `json:"prepared,omitempty"`
+	Results   []questionFrame `json:"results,omitempty"` // of every question, once the class has ended
 	Unsaved   bool            `json:"unsaved,omitempty"`
 	Ended     bool            `json:"ended"`
 }
@@ -96,6 +97,10 @@ func (v view) question() *questionFrame {
 	if q == nil || q.hidden {
 		return nil
 	}
+	return q.frame()
+}
+
+func (q *question) frame() *questionFrame {
 	f := &questionFrame{ID: q.id, Kind: q.kind, Text: q.text, Options: q.options, Open: q.open}
 	if q.prediction != nil {
 		f.Translations = q.prediction.Translations
@@ -156,6 +161,13 @@ func (v view) forTeacher(joinURL string) teacherFrame {
 	}
 	for _, p := range v.questions.prepared {
 		f.Prepared = append(f.Prepared, preparedFrame{p.id, p.text, p.options, p.asked})
+	}
+	if v.ended {
+		for _, q := range v.questions.asked {
+			result := q.frame()
+			result.Counts = q.counts()
+			f.Results = append(f.Results, *result)
+		}
 	}
 	return f
 }

@@ -50,3 +50,14 @@ func (s *School) Records(id string) ([]*register.Class, error) {
 	slices.SortStableFunc(all, func(a, b *register.Class) int { return a.Opened.Compare(b.Opened) })
 	return all, nil
 }
+
+// FinalFrame returns the teacher's frame for the record of a class that has ended. url is where its students joined.
+func (s *School) FinalFrame(record *register.Class, url string) []byte {
+	c := newClass(s, record.Code, record.Follows)
+	c.restore(&register.Kept{Class: record})
+	c.ended = true
+	v := c.view()
+	v.questions.close()
+	v.questions.hide()
+	return encode(v.forTeacher(url))
+}

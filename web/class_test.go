@@ -19,6 +19,7 @@ import (
 
 // room is a decoded class frame, for a student or the teacher.
 type room struct {
+	Results                                      []struct{ Counts []int }
 	Kind, Role, Code, Me, Name, Mine, Shown, URL string
 	Trying, Wanted, Agreed, Ended, Unsaved       bool
 	Followers                                    int

@@ -74,7 +74,7 @@ func TestPrivacy(t *testing.T) {
 			if lang == "en" && strings.Contains(page, words.logged) != c.kept {
 				t.Errorf("addresses in the log: %t: %s", c.kept, page)
 			}
-			for _, cookie := range []string{sessionCookie, "lang", teachesCookie, followsCookie} {
+			for _, cookie := range []string{sessionCookie, "lang", teachesCookie, "playground_taught", followsCookie} {
 				if !strings.Contains(page, cookie) {
 					t.Errorf("%s: it does not name the cookie %s", lang, cookie)
 				}

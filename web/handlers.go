@@ -134,6 +134,7 @@ func (s *Server) addHostedHandlers() error {
 	})
 	link := h.classes.BackLinks.For
 	h.errors.ClassLink, h.pages.ClassLink, h.lessons.ClassLink = link, link, link
+	h.lessons.Taught = h.classes.BackLinks.Taught
 	h.errors.Mappers = append(h.errors.Mappers, classes.Problem, forward.Problem)
 	h.api.ClassMember = h.classes.IsMember
 	h.links.CanShareView = h.classes.Find.CanShareView

@@ -89,7 +89,7 @@ type Moment struct {
 }
 
 // empty reports whether the class contains nothing worth storing.
-// Without its record, a class restarts in its first session.
+// Without its record, a class restarts in its first session, even if it has ended.
 func (c *Class) empty() bool {
-	return len(c.Students)+len(c.Questions)+len(c.Prepared) == 0 && len(c.Teacher) <= 1
+	return len(c.Students)+len(c.Questions)+len(c.Prepared) == 0 && len(c.Teacher) <= 1 && !c.Over
 }

@@ -115,6 +115,18 @@ test("the projector never shows the key, and the private link continues the clas
   const laptop = await visit(program.url + link);
   await new Learner(laptop.page).sees("read", "tie");
   assert.equal(laptop.page.url(), page.url());
+
+  await laptop.button("ui.class.end").click();
+  await laptop.button("ui.class.end.sure").click();
+  await laptop.button("ui.class.over.again").waitFor();
+  await page.reload();
+  await teacher.button("ui.class.over.again").waitFor();
+  await page.evaluate(() => navigator.clipboard.writeText(""));
+  await page.context().clearCookies();
+  await teacher.button("ui.class.link").click();
+  await page.getByText(words("ui.class.link.copied")).waitFor();
+  assert.equal(new URL(await page.evaluate(() => navigator.clipboard.readText())).pathname, link);
+  assert.ok(!page.url().includes(key));
 });
 
 /** Runs in the page. Whether all text in some elements has at least a percentage of the window's height. */

@@ -55,8 +55,15 @@ function fill(selector: string, items: readonly HTMLElement[]): void {
 function show(): void {
   fill(".assignments", assignmentButtons());
   fill(".tiles", savedVersions().flatMap(tileOf));
-  section.hidden = section.querySelector("button") === null;
+  section.hidden = section.querySelector("button, .taught") === null;
 }
+
+for (const time of section.querySelectorAll("time")) {
+  const style = { dateStyle: "medium", timeStyle: "short" } as const;
+  time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang, style);
+}
+for (const roster of section.querySelectorAll<HTMLAnchorElement>(".taught [download]"))
+  roster.search = `zone=${-new Date().getTimezoneOffset()}`;
 
 show();
 // The Back button can restore the page as it was before an edit.

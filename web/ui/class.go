@@ -1,7 +1,11 @@
 package ui
 
 import (
+	"context"
 	"strings"
+	"time"
+
+	"github.com/a-h/templ"
 
 	"raftplayground/web/i18n"
 )
@@ -15,14 +19,46 @@ type ClassWay struct {
 	Bring string
 }
 
-// code formats the class's code for reading aloud.
-func (w *ClassWay) code() string {
-	half := len(w.Code) / 2
-	if half == 0 {
-		return w.Code
-	}
-	return w.Code[:half] + "-" + w.Code[half:]
+// TaughtClass is a class that the Teach page lists.
+type TaughtClass struct {
+	Page     string // the path of the teacher's page
+	Code     string
+	Opened   time.Time
+	Students int
+	Ended    bool
 }
+
+type taughtKey struct{}
+
+// WithTaughtClasses returns a context in which the Teach page lists these classes.
+func WithTaughtClasses(ctx context.Context, classes []TaughtClass) context.Context {
+	return context.WithValue(ctx, taughtKey{}, classes)
+}
+
+// earlierClasses returns the browser's classes, except the one that running leads back to.
+func earlierClasses(ctx context.Context, running *ClassWay) (earlier []TaughtClass) {
+	all, _ := ctx.Value(taughtKey{}).([]TaughtClass)
+	for _, class := range all {
+		if running == nil || class.Page != running.Page {
+			earlier = append(earlier, class)
+		}
+	}
+	return earlier
+}
+
+// RosterOnlyPage returns the page of an ended class whose cluster is gone. page is its path.
+func RosterOnlyPage(p *i18n.Printer, page string) templ.Component { return rosterOnly(p, page) }
+
+// spokenCode formats a class's code for reading aloud.
+func spokenCode(code string) string {
+	half := len(code) / 2
+	if half == 0 {
+		return code
+	}
+	return code[:half] + "-" + code[half:]
+}
+
+func (w *ClassWay) code() string { return spokenCode(w.Code) }
 
 func (w *ClassWay) said(p *i18n.Printer) string {
 	if w.Teaches {

@@ -17,7 +17,7 @@ type PrivacyData struct {
 	// AddressesLogged reports whether the log names the addresses of clients.
 	AddressesLogged bool
 	// Cookie leads the browser back to its cluster. The others are only set for what a visitor chooses: a language, and a class.
-	Cookie, Language, Teaches, Follows string
+	Cookie, Language, Teaches, Follows, Taught string
 	// Launch is the cookie for signing in from a course platform. It is empty if the server isn't connected to one.
 	Launch string
 }
@@ -53,7 +53,7 @@ func (d PrivacyData) parts() []privacyPart {
 	}
 	return append(parts, []privacyPart{
 		{p.T("ui.privacy.addresses"), p.T(addresses)},
-		{p.T("ui.privacy.cookie"), p.T("ui.privacy.cookie.what", i18n.A("cookie", d.Cookie), i18n.A("language", d.Language), i18n.A("teaches", d.Teaches), i18n.A("follows", d.Follows))},
+		{p.T("ui.privacy.cookie"), p.T("ui.privacy.cookie.what", i18n.A("cookie", d.Cookie), i18n.A("language", d.Language), i18n.A("teaches", d.Teaches), i18n.A("follows", d.Follows), i18n.A("taught", d.Taught))},
 		{p.T("ui.privacy.browser"), p.T("ui.privacy.browser.what")},
 	}...)
 }

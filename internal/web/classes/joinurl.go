@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplayground/classroom"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/lan"
 )
@@ -138,9 +137,9 @@ func isSameMachine(r *http.Request, interfaces []lan.Address) bool {
 }
 
 // joinURL returns the best URL for students to join a class.
-func (h *Handlers) joinURL(r *http.Request, c *classroom.Class) string {
+func (h *Handlers) joinURL(r *http.Request, code string) string {
 	addresses, _ := h.joinAddresses(r)
-	return addresses[0].joinURL(c)
+	return addresses[0].joinURL(code)
 }
 
 // isPublic reports whether the address works from any network.
@@ -149,7 +148,7 @@ func (a joinAddress) isPublic() bool {
 	return err == nil && (a.kind == fromRequest || a.kind == fromOperator) && isPublic(hostname(u.Host))
 }
 
-func (a joinAddress) joinURL(c *classroom.Class) string { return a.base + "/class/" + c.Code() }
+func (a joinAddress) joinURL(code string) string { return a.base + "/class/" + code }
 
 // JoinURLs returns the URLs at which students can currently reach the class. The teacher's page polls it, because
 // the computer may switch networks.
@@ -166,7 +165,7 @@ func (h *Handlers) JoinURLs(w http.ResponseWriter, r *http.Request) error {
 	addresses, obstacle := h.joinAddresses(r)
 	var entries []entry
 	for _, a := range addresses {
-		entries = append(entries, entry{a.joinURL(c), a.kind, a.name})
+		entries = append(entries, entry{a.joinURL(c.Code()), a.kind, a.name})
 	}
 	w.Header().Set("Cache-Control", "no-store")
 	return httpx.JSON(w, http.StatusOK, struct {

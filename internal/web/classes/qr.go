@@ -18,8 +18,8 @@ func (h *Handlers) QRCode(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	addresses, _ := h.joinAddresses(r)
-	target := cmp.Or(r.URL.Query().Get("url"), addresses[0].joinURL(c))
-	if !slices.ContainsFunc(addresses, func(a joinAddress) bool { return a.joinURL(c) == target }) {
+	target := cmp.Or(r.URL.Query().Get("url"), addresses[0].joinURL(c.Code()))
+	if !slices.ContainsFunc(addresses, func(a joinAddress) bool { return a.joinURL(c.Code()) == target }) {
 		return fmt.Errorf(`%w: "url" is not one of this class's URLs`, httpx.ErrBadRequest)
 	}
 	code, err := qrcode.SVG(target)

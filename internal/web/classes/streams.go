@@ -15,10 +15,10 @@ import (
 func (h *Handlers) TeacherStream(w http.ResponseWriter, r *http.Request) error {
 	c, err := h.Find.ByTeacher(r)
 	if err != nil {
-		return h.streamWithoutClass(w, r, err, sessions.Load(h.Find.TeacherSession, h.deps.Streams.Control))
+		return h.streamWithoutClass(w, r, err, sessions.Load(h.Find.TeacherSession, h.streamEnded))
 	}
 	return h.deps.Streams.Upgrade(w, r, func() (wsconn.Stream, error) {
-		return c.Teach(r.Context(), streams.Position(r), h.joinURL(r, c))
+		return c.Teach(r.Context(), streams.Position(r), h.joinURL(r, c.Code()))
 	})
 }
 

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"path"
 
+	"github.com/go-chi/chi/v5"
+
 	"raftplayground/classroom"
 	"raftplayground/internal/web/forward"
 	"raftplayground/internal/web/httpx"
@@ -36,11 +38,17 @@ func (h *Handlers) Start(w http.ResponseWriter, r *http.Request) error {
 	if h.deps.Course.RedirectToTrace(w, r, request) {
 		return nil
 	}
-	s, err := h.deps.Starter.Create(w, r, request)
+	s, err := h.createForClass(r, request)
 	if err != nil {
 		return err
 	}
 	return h.Open(w, r, s)
+}
+
+// createForClass creates a session whose ID will be a key. It doesn't become the browser's playground, which has its ID in the URL.
+func (h *Handlers) createForClass(r *http.Request, request session.Request) (*session.Session, error) {
+	request.Context, request.Address = r.Context(), httpx.ClientIP(r)
+	return h.deps.Sessions.Create(request)
 }
 
 // Open starts a class in a session. If the teacher already has a class in another session, it first asks what to do.
@@ -60,6 +68,9 @@ func (h *Handlers) Open(w http.ResponseWriter, r *http.Request, s *session.Sessi
 		if err := h.BackLinks.endTaught(r); err != nil {
 			return err
 		}
+	}
+	if s, err = h.withUnusedKey(r, s); err != nil {
+		return err
 	}
 	c, err := h.deps.School.Open(r.Context(), s.ID())
 	if err != nil {
@@ -94,22 +105,25 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 		Key      string `json:"key"`
 		URL      string `json:"url"`
 		TeachURL string `json:"teachUrl"`
-	}{c.Code(), in.Session, h.joinURL(r, c), h.deps.Site.BaseURL(r) + "/teach/" + in.Session})
+	}{c.Code(), in.Session, h.joinURL(r, c.Code()), h.deps.Site.BaseURL(r) + "/teach/" + in.Session})
 }
 
-// TeacherPage shows the teacher's page. Once the class has ended, it redirects to the class's last session.
+// TeacherPage shows the teacher's page, also after the class has ended. Programs are then redirected to the class's last session.
 func (h *Handlers) TeacherPage(w http.ResponseWriter, r *http.Request) error {
-	c, err := h.Find.ByTeacher(r)
-	if over, ok := errors.AsType[*classroom.OverError](err); ok {
-		return h.deps.Site.Redirect(w, r, "/s/"+over.Session)
+	if !httpx.IsPageLoad(r) {
+		_, err := h.Find.ByTeacher(r)
+		if over, ok := errors.AsType[*classroom.OverError](err); ok {
+			return h.deps.Site.Redirect(w, r, "/s/"+over.Session)
+		}
+	}
+	s, err := h.Find.TeacherSession(r)
+	if errors.Is(err, session.ErrUnknown) {
+		return h.renderWithoutCluster(w, r, err)
 	}
 	if err != nil {
 		return err
 	}
-	s, _, err := c.Shown()
-	if err != nil {
-		return err
-	}
+	h.deps.Site.RememberTaught(w, r, chi.URLParam(r, "id"))
 	return h.renderPage(w, r, s, true)
 }
 
@@ -129,8 +143,11 @@ func (h *Handlers) TeacherDo(w http.ResponseWriter, r *http.Request) error {
 	return sessions.RunCommand(w, r, s.Do)
 }
 
-// MoveToNewCluster moves the class to a new cluster.
+// MoveToNewCluster moves the class to a new cluster. With ?class=next, it starts the class that follows one that has ended.
 func (h *Handlers) MoveToNewCluster(w http.ResponseWriter, r *http.Request) error {
+	if r.URL.Query().Get("class") == "next" {
+		return sessions.Load(h.Find.TeacherSession, h.Open)(w, r)
+	}
 	request, err := sessions.ParseClusterForm(w, r)
 	if err != nil {
 		return err

@@ -15,6 +15,8 @@ const (
 	// TeachesCookie holds the key of the class that the browser teaches. static/src/class/identity.ts sets it for the
 	// whole site, and middleware.HideTeacherKey for each class's own path.
 	TeachesCookie = "playground_teaches"
+	// TaughtCookie holds the keys of all classes that the browser has opened as their teacher: see TaughtKeys.
+	TaughtCookie = "playground_taught"
 	// FollowsCookie holds a class code, a dot and the student's token. It is set by static/src/class/identity.ts.
 	FollowsCookie = "playground_follows"
 	// LaunchCookie begins the names of the cookies that tie a course platform's launch to the browser that started it.

@@ -2,6 +2,9 @@ package httpx
 
 import (
 	"net/http"
+	"slices"
+	"strings"
+	"time"
 
 	"raftplayground/session"
 )
@@ -12,10 +15,36 @@ func TeacherPath(key string) string { return "/teach/" + session.NameByID(key) }
 
 // TeacherKey returns the key from the browser's cookies that a class's name stands for, or "".
 func TeacherKey(r *http.Request, name string) string {
+	keys := TaughtKeys(r)
 	for _, cookie := range r.CookiesNamed(TeachesCookie) {
-		if session.ValidID(cookie.Value) && session.NameByID(cookie.Value) == name {
-			return cookie.Value
+		keys = append(keys, cookie.Value)
+	}
+	for _, key := range keys {
+		if session.ValidID(key) && session.NameByID(key) == name {
+			return key
 		}
 	}
 	return ""
+}
+
+const (
+	maxTaught = 60 // the cookie goes with every request
+	taughtAge = 365 * 24 * time.Hour
+)
+
+// TaughtKeys returns the keys of the browser's classes, starting with the one that it opened last.
+func TaughtKeys(r *http.Request) []string {
+	cookie, err := r.Cookie(TaughtCookie)
+	if err != nil {
+		return nil
+	}
+	keys := slices.DeleteFunc(strings.Split(cookie.Value, "."), func(key string) bool { return !session.ValidID(key) })
+	return keys[:min(len(keys), maxTaught)]
+}
+
+// RememberTaught adds a key to the browser's TaughtKeys.
+func (s *Site) RememberTaught(w http.ResponseWriter, r *http.Request, key string) {
+	others := slices.DeleteFunc(TaughtKeys(r), func(other string) bool { return other == key })
+	keys := append([]string{key}, others[:min(len(others), maxTaught-1)]...)
+	s.SetCookie(w, r, TaughtCookie, strings.Join(keys, "."), taughtAge)
 }

@@ -25,6 +25,8 @@ type Handlers struct {
 	Drawing   *drawing.Limiter
 	ClassLink httpx.ClassLink
 	Log       *slog.Logger
+	// Taught returns the classes that a browser has taught. It is nil on a site without classes.
+	Taught func(*http.Request) []ui.TaughtClass
 	// Package makes a SCORM package: see web.Options.Scorm. It is nil if the server has no engine.
 	Package func(ctx context.Context, lessons []string, title, lang string) ([]byte, error)
 	// Packaging limits how many packages are made at once.
@@ -94,6 +96,9 @@ func (h *Handlers) Teaching(w http.ResponseWriter, r *http.Request) error {
 	page := ui.TeachingPage
 	if h.Package != nil {
 		page = ui.TeachingPageWithScorm
+	}
+	if h.Taught != nil {
+		r = r.WithContext(ui.WithTaughtClasses(r.Context(), h.Taught(r)))
 	}
 	d := h.pageData(r, "")
 	return h.render(w, r, stories.WithFigures(d.Printer, page(d, h.Course.All())))

@@ -3,7 +3,7 @@ import test from "node:test";
 
 import type { Student, Teacher } from "../wire/class";
 import { classToken, known } from "../wire/class-token";
-import { keepWay, remember } from "./identity";
+import { keepWay, privatePath, remember } from "./identity";
 
 /** A browser's store, or one that refuses. */
 function store(works = true): object {
@@ -51,12 +51,23 @@ test("other pages know the class until it is over", (t) => {
   keepWay(student, { path: "/class/k7m-2qx", protocol: "http:" });
   keepWay(teacher, { path: "/teach/key", protocol: "https:" });
   keepWay({ ...teacher, ended: true }, { path: "/teach/key", protocol: "https:" });
+  keepWay({ ...student, ended: true }, { path: "/class/k7m-2qx", protocol: "http:" });
   dataset["base"] = "/raft";
   keepWay(teacher, { path: "/teach/key", protocol: "http:" });
   assert.deepEqual(written, [
     "playground_follows=K7M2QX.token; Path=/; Max-Age=2592000; SameSite=Lax",
     "playground_teaches=key; Path=/; Max-Age=2592000; SameSite=Lax; Secure",
-    "playground_teaches=key; Path=/; Max-Age=0; SameSite=Lax; Secure",
+    "playground_follows=K7M2QX.token; Path=/; Max-Age=0; SameSite=Lax",
     "playground_teaches=key; Path=/raft; Max-Age=2592000; SameSite=Lax",
   ]);
+});
+
+test("there is no private link without the key", () => {
+  const key = "a".repeat(26);
+  const document = { cookie: "" };
+  Object.assign(globalThis, { document });
+  assert.equal(privatePath("/teach/abcdef"), undefined);
+  assert.equal(privatePath(`/teach/${key}`), `/teach/${key}`);
+  document.cookie = `playground_teaches=${key}`;
+  assert.equal(privatePath("/teach/abcdef"), `/teach/${key}`);
 });

@@ -1,6 +1,6 @@
 // Keeps who this browser is in a class: for the tab, for one that is opened later, and for the way back from other pages.
 
-import { address } from "../wire/address";
+import { address, withKey } from "../wire/address";
 import type { Room } from "../wire/class";
 import { known, placeOf } from "../wire/class-token";
 
@@ -21,7 +21,15 @@ const lasts = 30 * 24 * 3600;
 
 /** keepWay tells the server's other pages which class this browser teaches or follows, until it is over: see internal/web/classes. */
 export function keepWay(room: Room, page: { readonly path: string; readonly protocol: string }): void {
+  // The browser may be teaching another class by now, and the server knows which ones have ended.
+  if (room.role === "teacher" && room.ended) return;
   const [name, value] = room.role === "teacher" ? ["teaches", page.path.split("/")[2]] : ["follows", `${room.code}.${room.me}`];
   const secure = page.protocol === "https:" ? "; Secure" : "";
   document.cookie = `playground_${name}=${value}; Path=${address("") || "/"}; Max-Age=${room.ended ? 0 : lasts}; SameSite=Lax${secure}`;
+}
+
+/** The path of a teacher's page with the key in it. Undefined if the browser doesn't have the key. */
+export function privatePath(page: string): string | undefined {
+  const path = withKey(page);
+  return /^\/teach\/\w{26}$/.test(path) ? path : undefined;
 }

@@ -58,7 +58,7 @@ export function choicesOf(poll: Question | undefined, inLesson: readonly { reado
 /** Whether the cluster's player has announced the card that asks for a prediction. */
 export function isOnQuestionCard({ lesson, course }: Seen): boolean {
   const n = lesson?.player?.decks[course?.step ?? ""]?.cards.findIndex(({ kind }) => kind === "predict");
-  return course?.card === `card/${n}/0`;
+  return course?.card?.split(" ")[0] === `card/${n}/0`;
 }
 
 /** The question to show outside the lesson's card. A prediction needs that only while it is open and another card is showing. */

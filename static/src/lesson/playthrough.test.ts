@@ -8,7 +8,7 @@ import { deliver } from "./delivery";
 import type { Step } from "./lesson";
 import type { Cluster, Frame } from "./playthrough";
 import { Playthrough } from "./playthrough";
-import { spotName } from "./spot";
+import { parseSpot, spotName } from "./spot";
 import type { Stop } from "./trail";
 
 const crash = (server: string): Command => ({ do: "crash", server });
@@ -51,10 +51,15 @@ class Session {
     deck: Deck,
     frame: Partial<Frame> = {},
     saved: readonly Stop[] = [],
-    { at = 0, isDriven = false, crashed = [] as string[] } = {},
+    {
+      at = 0,
+      isDriven = false,
+      crashed = [] as readonly string[],
+      joins = undefined as Parameters<Playthrough["join"]> | undefined,
+    } = {},
   ) {
     this.#at = at;
-    this.#crashed = crashed;
+    this.#crashed = [...crashed];
     const host = {
       cluster: () => this.cluster,
       send: (command: Command) =>
@@ -68,6 +73,7 @@ class Session {
       finished: () => void this.finished++,
     };
     this.play = new Playthrough(step, deck, { openingPages: 0, isLastStep: false, ...frame }, host, saved);
+    if (joins !== undefined) this.play.join(...joins);
     this.play.update();
   }
 
@@ -297,4 +303,41 @@ test("a step that Back opens starts at its last card, or at its task", async () 
   assert.equal(await session.press("back"), "card/1/0");
   assert.deepEqual([session.cluster.at, session.cluster.actions], [0, 0]);
   assert.equal(await new Session(task, { startsAtEnd: true }).press(), "card/1/0");
+});
+
+test("a page that joins shows the other page's card, sends nothing, and goes on from there", async () => {
+  const deck: Deck = { ...guided, cards: [...guided.cards, card("read", 300), card("read", 500)] };
+  for (const [spot, cluster, forward, back] of [
+    ["card/0/0", {}, "card/1/0", "card/0/0"],
+    ["card/1/1", { crashed: ["S1"] }, "running/2/0", "card/1/0"],
+    ["card/2/0", { at: 300, crashed: ["S1", "S2"] }, "card/3/0", "card/1/0"],
+    ["card/3/0", { at: 300, crashed: ["S1", "S2"] }, "running/4/0", "card/2/0"],
+    ["running/2/0", { at: 100, crashed: ["S1", "S2"] }, "running/2/0", "card/1/0"],
+    ["exploring/0/0", { at: 900, crashed: ["S1", "S2", "S4"] }, "card/3/0", "card/2/0"],
+  ] as const) {
+    for (const [button, expected] of [
+      ["next", forward],
+      ["back", back],
+    ] as const) {
+      const session = new Session(deck, {}, [], { ...cluster, joins: [parseSpot(spot), { kind: "card", n: 3 }] });
+      assert.equal(await session.press(), spot);
+      assert.deepEqual(session.sent, [], spot);
+      assert.equal(await session.press(button), expected, `${button} from ${spot}`);
+    }
+  }
+});
+
+test("a page that joins a task keeps its moves and its result", async () => {
+  const solved = new Session(task, {}, [], { at: 300, crashed: ["S1"], joins: [parseSpot("outcome/0/elected")] });
+  assert.equal(await solved.press(), "outcome/0/elected");
+  assert.equal(await solved.press("next"), "outcome/1/elected");
+  const begun = new Session(task, {}, [], { crashed: ["S2"], joins: [parseSpot("card/1/0")] });
+  assert.equal(await begun.press(), "card/1/0");
+  assert.deepEqual([...solved.sent, ...begun.sent], []);
+});
+
+test("if the server has forgotten the card, a page that joins finds it from the cluster", async () => {
+  const session = new Session(guided, {}, [], { at: 300, crashed: ["S1", "S2"], joins: [] });
+  assert.equal(await session.press(), "card/2/0");
+  assert.deepEqual(session.sent, []);
 });

@@ -9,6 +9,7 @@ import { parseSpot, spotName } from "./spot";
 import type { Goals } from "./task";
 import { goalsReached, isSolved, news, roundAt } from "./task";
 import type { Place, Stop } from "./trail";
+import { trailTo } from "./trail";
 
 /** What the server last said about the cluster. `until` is where a run in progress will pause. */
 export type Cluster = Place & Goals & { readonly playing: boolean; readonly until: Micros | undefined };
@@ -150,6 +151,29 @@ export class Playthrough {
     else if (this.#host.cluster().playing || !isAt(this.#host.cluster(), this.#expected)) this.#takeOver();
   }
 
+  /**
+   * Takes up the spot that another page has reached, and leaves the cluster as it is. `left` is the card that Explore returns to.
+   * Without a spot, as after a restart of the server, it takes the first card that matches the cluster, if the trail doesn't.
+   */
+  join(spot = this.#matchingSpot(), left?: Spot): void {
+    if (this.#busy || spot === undefined || !this.#exists(spot)) return;
+    const cluster = this.#host.cluster();
+    const [first = this.#trail[0], ...rest] = this.#trailTo(spot.kind === "exploring" ? left : spot, cluster);
+    const card = "n" in spot ? this.#cards[spot.n] : undefined;
+    this.#trail = [first, ...rest];
+    this.#started = true;
+    this.#exploring = spot.kind === "exploring";
+    this.#pressed = spot.kind === "card" && card?.kind === "act" ? (spot.pressed ?? 0) : 0;
+    this.#expected = placeOf(cluster);
+    this.#run = undefined;
+    const { from, place } = this.#stop;
+    if (spot.kind === "running" && card !== undefined)
+      this.#run = { from: place.at, limit: card.at, purpose: { card: spot.n } };
+    else if (spot.kind === "card" && this.#pressed === 0 && from !== undefined && cluster.at < place.at)
+      this.#run = { from, limit: place.at, purpose: "replay" };
+    this.#resetRound();
+  }
+
   /** The card's main button. */
   next(): void {
     const { spot } = this;
@@ -243,6 +267,25 @@ export class Playthrough {
     if (spot?.kind === "opening") return spot.n < this.#frame.openingPages;
     if (spot?.kind === "outcome") return spot.n < Math.max(1, this.#deck.results[spot.goal]?.length ?? 0);
     return spot?.kind === "card" ? spot.n < this.#cards.length : spot !== undefined;
+  }
+
+  #matchingSpot(): Spot | undefined {
+    const cluster = this.#host.cluster();
+    if (isAt(cluster, this.#stop.place)) return undefined;
+    const stops = trailTo(this.#deck, 0, this.#deck.cards.length - 1, cluster.branch);
+    return parseSpot(stops.find(({ place }) => isAt(cluster, place))?.spot);
+  }
+
+  #trailTo(spot: Spot = { kind: "card", n: 0 }, cluster: Cluster): readonly Stop[] {
+    const upTo = (n: number): Stop[] => trailTo(this.#deck, this.#frame.openingPages, n, cluster.branch);
+    const task = taskIndex(this.#deck);
+    if (spot.kind === "opening") return upTo(-1).slice(0, spot.n + 1);
+    if (spot.kind === "running") return upTo(spot.n - 1);
+    if (spot.kind === "card" && spot.n !== task) return upTo(spot.n);
+    const trail = upTo(task < 0 ? this.#deck.cards.length - 1 : task);
+    const told = cluster.here.filter((goal) => !("goal" in spot) || goal !== spot.goal);
+    const isAtStartOfTask = spot.kind === "card" && told.length === 0;
+    return isAtStartOfTask ? trail : [...trail, { spot: spotName(spot), place: placeOf(cluster), told }];
   }
 
   /** Brings the cluster to the card that the page opens with. Work that the trail doesn't know of is left as it is. */

@@ -21,8 +21,9 @@ export function spotName(spot: Spot): string {
   return `${spot.kind}/${n}/${detail}`;
 }
 
+/** Ignores the words that a teacher's page adds to the name: see presenter.ts. */
 export function parseSpot(name: string | undefined): Spot | undefined {
-  const [, kind, number = "", detail = ""] = /^([a-z]+)\/(\d+)\/([a-z0-9-]+)$/.exec(name ?? "") ?? [];
+  const [, kind, number = "", detail = ""] = /^([a-z]+)\/(\d+)\/([a-z0-9-]+)(?: |$)/.exec(name ?? "") ?? [];
   const n = Number(number);
   switch (kind) {
     case "opening":

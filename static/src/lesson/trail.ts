@@ -3,8 +3,8 @@
 import type { Of } from "../wire/json";
 import { checked, list, number, record, text } from "../wire/json";
 import type { Deck } from "./deck";
-import { taskIndex } from "./deck";
-import { parseSpot } from "./spot";
+import { allCards, indexAfter, taskIndex } from "./deck";
+import { parseSpot, spotName } from "./spot";
 
 const place = record({ branch: number, at: number, actions: number });
 export type Place = Of<typeof place>;
@@ -43,4 +43,30 @@ function fits({ spot: name, place }: Stop, { start, cards }: Deck): boolean {
     .slice(0, spot.n)
     .reduce((sum, { rewind, commands = [] }) => (rewind?.actions ?? sum) + commands.length, start.actions);
   return card?.at === place.at && card.joined !== true && actions === place.actions;
+}
+
+/** The trail of a learner who has pressed on from the step's start to its nth card, which is now on `branch`. */
+export function trailTo(deck: Deck, openingPages: number, n: number, branch: number): Stop[] {
+  const cards = allCards(deck);
+  let { at, actions } = deck.start;
+  let trail: Stop[] = Array.from({ length: openingPages }, (_, page) => ({
+    spot: spotName({ kind: "opening", n: page }),
+    place: { branch, at, actions },
+    told: [],
+  }));
+  for (let i = 0, card = cards[0]; card !== undefined && i <= n; card = cards[i]) {
+    const from = card.at > at ? { from: at } : {};
+    at = card.at;
+    if (card.joined !== true)
+      trail.push({ spot: spotName({ kind: "card", n: i }), place: { branch, at, actions }, told: [], ...from });
+    if (i < n && card.rewind !== undefined) {
+      ({ at, actions } = card.rewind);
+      // The later stops are on the branch that the rewind left.
+      trail = trail.filter(({ place }) => place.at <= at && place.actions <= actions);
+    }
+    actions += card.commands?.length ?? 0;
+    const next = indexAfter(cards, i);
+    i = next > n ? i + 1 : next; // the nth card may be in a proof
+  }
+  return trail;
 }

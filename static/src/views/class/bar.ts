@@ -5,6 +5,7 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { isLarge } from "../../browser/large-type";
+import { post } from "../../browser/post";
 import { recall, remember } from "../../browser/storage";
 import { codeShown, longestName, nameOf } from "../../class/names";
 import { news } from "../../class/news";
@@ -18,6 +19,7 @@ import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { View } from "../view";
 import { CardPoll } from "./card-poll";
+import { PrivateLink } from "./private-link";
 import { answerHint, inReadersLanguage, resultChip } from "./results";
 import { ClassStory, showsStory } from "./story";
 
@@ -42,6 +44,7 @@ export class ClassBar extends View {
   /** The lesson player draws its cards through this. */
   readonly cardPoll = new CardPoll((command) => this.#sendWithName(command));
   readonly #story = new ClassStory(this, (command) => this.#send(command), () => this.again());
+  readonly #link = new PrivateLink(this, () => this.again());
 
   /** The class as it was drawn last, to tell what is new. */
   #before: Room | undefined;
@@ -108,7 +111,7 @@ export class ClassBar extends View {
 
   #teacher(room: Teacher, model: Model): TemplateResult {
     const { t } = model.words;
-    if (room.ended) return html`<p class="strip"><strong>${t("ui.class.over")}</strong> ${studentsLink(t)}</p>`;
+    if (room.ended) return this.#ended(room, model);
     const large = isLarge();
     return html`
       <div class="strip">
@@ -125,6 +128,21 @@ export class ClassBar extends View {
       </div>
       ${this.#story.onward(model)}
       ${this.#elsewhere(room, model)}
+    `;
+  }
+
+  /** The next class starts a lesson from its beginning, and otherwise gets a copy of the cluster. */
+  #ended(room: Teacher, { lesson, words: { t } }: Model): TemplateResult {
+    const again = (): void => (lesson ? post(address("/teach#join"), { lesson: lesson.name }) : post(address(`${here()}/new?class=next#join`)));
+    return html`
+      <div class="strip">
+        <strong>${t("ui.class.over")}</strong>
+        ${chip({ label: t("ui.class.over.students"), look: "small", press: () => this.raise({ kind: "dialog", dialog: "class-roster" }) })}
+        ${studentsLink(t)}
+        <span class="gap"></span>
+        ${chip({ label: t("ui.class.over.again"), look: "small", press: again })}
+      </div>
+      <p class="strip"><span>${t("ui.class.link.keep")}</span>${this.#link.view(room, t)}</p>
     `;
   }
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { presenting } from "../../lesson/presenter";
 import type { Question } from "../../wire/class";
 import type { Model } from "../model";
 import { CardPoll } from "./card-poll";
@@ -54,4 +55,13 @@ test("paging back to an earlier step asks its question again only if nobody vote
     show("a", 0, closed(2, "b"));
     assert.equal(sent.length, votes === 0 ? 1 : 0);
   }
+});
+
+test("only the tab that presents opens the poll, and taking over doesn't open it again", () => {
+  const { sent, show } = teacher();
+  show("a", "card/0/0 lectern", undefined);
+  show("a", presenting("card/0/0", undefined), undefined);
+  assert.deepEqual(sent, []);
+  show("b", presenting("card/0/0", undefined), undefined);
+  assert.deepEqual(sent, ["ask"]);
 });

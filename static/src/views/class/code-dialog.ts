@@ -12,6 +12,7 @@ import type { Translator } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
+import { PrivateLink } from "./private-link";
 
 export class CodeDialog extends Dialog {
   protected override readonly called = "ui.class.join";
@@ -19,6 +20,7 @@ export class CodeDialog extends Dialog {
   #ways: Ways | "asking" | "failed" = "asking";
   /** The address that the teacher has chosen. It counts as long as the server has it. */
   #chosen: string | undefined;
+  readonly #link = new PrivateLink(this, () => this.again());
 
   constructor() {
     super();
@@ -60,6 +62,7 @@ export class CodeDialog extends Dialog {
           <p class="code">${codeShown(room.code)}</p>
           <p>${t("ui.class.followers", { n: room.followers })}</p>
           ${known === undefined || hindered !== undefined ? nothing : this.#reason(known, shown, words)}
+          ${room.students.length > 0 ? nothing : html`<p class="reason keep-link">${t("ui.class.link.keep")} ${this.#link.view(room, t)}</p>`}
         </div>
       </div>
     `;

@@ -4,23 +4,23 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { copy } from "../../browser/clipboard";
+import { answered, bars } from "../../class/poll";
 import { mostListed, reachedBy, rosterOf } from "../../class/roster";
 import type { Reached } from "../../class/roster";
-import { address, here, withKey } from "../../wire/address";
 import type { Pupil, Teacher } from "../../wire/class";
-import type { Key } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
-import { studentsLink } from "./bar";
+import { asked, studentsLink } from "./bar";
+import { PrivateLink } from "./private-link";
+import { barRow, inReadersLanguage } from "./results";
 
 export class RosterDialog extends Dialog {
   protected override readonly called = "ui.class.students";
   #sought = "";
   /** Whose run was shown when this was drawn last. */
   #shown = "teacher";
-  #linkStatus: Key | undefined;
+  readonly #link = new PrivateLink(this, () => this.again());
 
   protected override inputs(model: Model): readonly unknown[] {
     return [...super.inputs(model), model.room];
@@ -28,7 +28,7 @@ export class RosterDialog extends Dialog {
 
   protected override prepare(): void {
     this.#sought = "";
-    this.#linkStatus = undefined;
+    this.#link.status = undefined;
   }
 
   /** Once a student's run is on everybody's screen, the names leave it to that. */
@@ -50,21 +50,9 @@ export class RosterDialog extends Dialog {
       <p class="hint" role="status">
         ${t("ui.class.found", { n: found })} ${found > mostListed ? t("ui.class.more", { most: mostListed }) : nothing}
       </p>
-      <p>${studentsLink(t)} ${chip({ label: t("ui.class.link"), look: "small", press: () => void this.#copyLink() })}</p>
-      <p class="hint" role="status">${this.#linkStatus && t(this.#linkStatus)}</p>
-      <input class="unseen private-link" readonly tabindex="-1" aria-label=${t("ui.class.link")} />
+      <p>${studentsLink(t)} ${this.#link.view(room, t)}</p>
+      ${results(room, model)}
     `;
-  }
-
-  /** The link must never appear on the projector, so the field for browsers without a clipboard is invisible. */
-  async #copyLink(): Promise<void> {
-    const field = this.querySelector<HTMLInputElement>(".private-link");
-    if (field === null) return;
-    // Another device can't reach this computer as localhost.
-    const base = this.model?.room?.role === "teacher" ? this.model.room.url : location.href;
-    field.value = new URL(address(withKey(here())), base).href;
-    this.#linkStatus = (await copy(field.value, field)) ? "ui.class.link.copied" : "ui.class.link.selected";
-    this.again();
   }
 
   #row(pupil: Pupil, room: Teacher, { lesson, words: { t } }: Model): TemplateResult {
@@ -73,9 +61,9 @@ export class RosterDialog extends Dialog {
     return html`
       <li data-student=${id}>
         <bdi class="name">${name === "" ? t("ui.class.nameless") : name}</bdi>
-        <span class="state">${t(!pupil.here ? "ui.class.gone" : trying ? "ui.class.trying" : "ui.class.following")}</span>
+        ${room.ended ? nothing : html`<span class="state">${t(!pupil.here ? "ui.class.gone" : trying ? "ui.class.trying" : "ui.class.following")}</span>`}
         ${steps.length === 0 ? nothing : html`<span class="per-step">${steps.map((step) => dots(step, t))}</span>`}
-        ${this.#show(pupil, room, t)}
+        ${room.ended ? nothing : this.#show(pupil, room, t)}
       </li>
     `;
   }
@@ -96,6 +84,15 @@ export class RosterDialog extends Dialog {
     this.#sought = event.target.value;
     this.again();
   }
+}
+
+/** How a class that has ended answered its questions. */
+function results({ results = [] }: Teacher, model: Model): TemplateResult | typeof nothing {
+  const { t } = model.words;
+  const questions = results.filter((one) => answered(one) > 0).map((one) => inReadersLanguage(one, model) ?? one);
+  if (questions.length === 0) return nothing;
+  return html`<h3>${t("ui.class.answers")}</h3>
+    ${questions.map((one) => html`<p>${asked(one, t)}</p><ol class="poll-bars">${bars(one).map((bar) => barRow(bar, t))}</ol>`)}`;
 }
 
 /** A sign for each goal of a step, and words for who doesn't see them. */

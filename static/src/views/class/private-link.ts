@@ -1,0 +1,43 @@
+// The button that copies a class's private link. The link must never appear on the projector.
+
+import type { TemplateResult } from "lit-html";
+import { html } from "lit-html";
+
+import { copy } from "../../browser/clipboard";
+import { privatePath } from "../../class/identity";
+import { address, here } from "../../wire/address";
+import type { Teacher } from "../../wire/class";
+import type { Key, Translator } from "../../words/i18n";
+import { chip } from "../shared/button";
+
+/** The page has just arrived with its cookie, which may be cleared later. */
+const path = privatePath(here());
+
+export class PrivateLink {
+  status: Key | undefined;
+  readonly #host: HTMLElement;
+  readonly #redraw: () => void;
+
+  constructor(host: HTMLElement, redraw: () => void) {
+    this.#host = host;
+    this.#redraw = redraw;
+  }
+
+  /** The invisible field is for browsers without a clipboard. */
+  view(room: Teacher, t: Translator["t"]): TemplateResult {
+    return html`${chip({ label: t("ui.class.link"), look: "small", press: () => void this.#copy(room) })}
+      <span class="hint" role="status">${this.status && t(this.status)}</span>
+      <input class="unseen private-link" readonly tabindex="-1" aria-label=${t("ui.class.link")} />`;
+  }
+
+  async #copy({ url }: Teacher): Promise<void> {
+    const field = this.#host.querySelector<HTMLInputElement>(".private-link");
+    if (field === null || path === undefined) this.status = "ui.class.link.lost";
+    else {
+      // Another device can't reach this computer as localhost, but it can reach the students' URL.
+      field.value = new URL(address(path), url).href;
+      this.status = (await copy(field.value, field)) ? "ui.class.link.copied" : "ui.class.link.selected";
+    }
+    this.#redraw();
+  }
+}

@@ -1,0 +1,99 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"raftplayground/session/journal"
+)
+
+// startInBrowser submits a form that starts a class, and opens the teacher's page.
+func (s *site) startInBrowser(browser *http.Client, path, form string) (key string) {
+	s.t.Helper()
+	a := s.ask(browser, http.MethodPost, path, form, "Content-Type", formType, "Accept", "text/html")
+	key, ok := strings.CutPrefix(a.Header.Get("Location"), "/teach/")
+	if !ok {
+		s.t.Fatalf("POST %s: status %d", path, a.StatusCode)
+	}
+	s.browse(browser, "/teach/"+key)
+	return key
+}
+
+func (s *site) dismiss(key string) {
+	s.ask(nil, http.MethodPost, "/teach/"+key+"/do", `{"do":"dismiss"}`)
+}
+
+func TestAnEndedClassKeepsItsPageAndHidesItsKey(t *testing.T) {
+	s, browser := embedSite(t, Options{}), newBrowser(t)
+	cluster := s.ask(browser, http.MethodPost, "/new", "").Header.Get("Location")
+	key := s.startInBrowser(browser, cluster+"/class", "")
+	s.dismiss(key)
+	for _, path := range []string{teacherPath(key), "/teach/" + key, "/", cluster} {
+		if at, a := s.browse(browser, path); at != teacherPath(key) || a.StatusCode != http.StatusOK || strings.Contains(a.body, key) {
+			t.Errorf("%s leads to %s with status %d", path, at, a.StatusCode)
+		}
+	}
+	if at, a := s.browse(newBrowser(t), "/teach/"+key); at != teacherPath(key) || a.StatusCode != http.StatusOK {
+		t.Errorf("on another device, the private link leads to %s with status %d", at, a.StatusCode)
+	}
+
+	for _, path := range []string{cluster + "/class", teacherPath(key) + "/new?class=next"} {
+		next := s.startInBrowser(browser, path, "")
+		if next == key {
+			t.Errorf("%s starts a class with the previous key", path)
+		}
+		if a := s.ask(nil, http.MethodPost, "/teach/"+key+"/do", `{"do":"ask","question":{"kind":"wins"}}`); a.StatusCode == http.StatusOK {
+			t.Errorf("after %s, the previous key still controls a class", path)
+		}
+		s.dismiss(next)
+	}
+}
+
+func TestABookmarkOfAClusterThatTheClassLeftStillOpensIt(t *testing.T) {
+	s, browser := embedSite(t, Options{}), newBrowser(t)
+	cluster := "/s/" + s.create("").ID
+	key := s.startInBrowser(browser, cluster+"/class", "")
+	s.ask(browser, http.MethodPost, teacherPath(key)+"/new", "")
+	s.dismiss(key)
+	if at, _ := s.browse(browser, cluster); at != cluster {
+		t.Errorf("the bookmark leads to %s", at)
+	}
+}
+
+func TestEndedClassesAreListedWithTheirRostersAfterARestart(t *testing.T) {
+	var journals journal.Memory
+	dir, browser := t.TempDir(), newBrowser(t)
+	s := persistentSite(t, dir, &journals)
+	c := &class{site: s}
+	c.made.ID = s.startInBrowser(browser, "/teach", "")
+	c.code = c.waitRoom(s.watch("/teach/"+c.made.ID+"/stream"), "the class", anyRoom).Code
+	ann, _ := c.join()
+	s.ask(nil, http.MethodPost, "/teach/"+c.made.ID+"/do", `{"do":"ask","question":{"kind":"text","text":"Which?","options":["a","b"]}}`)
+	ann.send(`{"id":1,"do":"answer","question":1,"option":1}`)
+	ann.nextOf("ack")
+	second := s.startInBrowser(browser, "/teach", "lesson=one-lecture")
+	s.dismiss(c.made.ID)
+	s.dismiss(second)
+
+	s = persistentSite(t, dir, &journals)
+	_, teach := s.browse(browser, "/teaching")
+	for _, key := range []string{c.made.ID, second} {
+		roster := teacherPath(key) + "/students.csv"
+		if !strings.Contains(teach.body, roster) || strings.Contains(teach.body, key) {
+			t.Errorf("the Teach page doesn't link to %s, or has the key", roster)
+		}
+		if a := s.ask(browser, http.MethodGet, roster, ""); a.StatusCode != http.StatusOK {
+			t.Errorf("%s: %d", roster, a.StatusCode)
+		}
+	}
+	f := c.waitRoom(s.watch("/teach/"+c.made.ID+"/stream"), "the ended class", anyRoom)
+	if !f.Ended || len(f.Students) != 1 || len(f.Results) != 1 || f.Results[0].Counts[1] != 1 {
+		t.Errorf("the ended class is %+v", f)
+	}
+
+	s = persistentSite(t, dir, new(journal.Memory))
+	if _, a := s.browse(newBrowser(t), "/teach/"+c.made.ID); !strings.Contains(a.body, teacherPath(c.made.ID)+"/students.csv") {
+		t.Errorf("without its cluster, the class's page has no roster: %d", a.StatusCode)
+	}
+}
