@@ -11,7 +11,8 @@ import (
 )
 
 // admission enforces the limits on sessions, viewers and replays. When the session limit is reached, it evicts a session
-// without viewers. So only watched sessions can fill a server, and one address can't take more than its own limit.
+// without viewers. So only watched sessions can fill a server, and one address can't take more than its own limit. Stored
+// sessions get more: see priority.go.
 type admission struct {
 	limits   Limits
 	log      *slog.Logger
@@ -56,54 +57,73 @@ func (m *Manager) Draining() bool {
 func (ad *admission) checkCapacity() error {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
-	if err := ad.checkOpen(); err != nil {
+	if err := ad.checkOpen(creating); err != nil {
 		return err
 	}
-	if ad.sessions >= ad.limits.Sessions && evictionCandidate(ad.registry, "") == nil {
+	if ad.sessions >= ad.limits.Sessions && (evictionCandidate(ad.registry, "") == nil || ad.watched("") >= ad.limits.Sessions) {
 		return &LimitError{LimitSessions, ad.limits.Sessions, ad.sessionRetry.wait()}
 	}
 	return ad.checkViewerLimit()
 }
 
-// checkOpen fails if the server accepts no new sessions at all. The caller holds mu.
-func (ad *admission) checkOpen() error {
+// checkOpen fails if the server accepts no sessions with this claim at all. The caller holds mu.
+func (ad *admission) checkOpen(c claim) error {
 	switch {
 	case ad.draining:
 		return ErrDraining
-	case ad.overload.overloaded():
+	case c != resuming && ad.overload.overloaded():
 		return &LimitError{LimitBusy, ad.sessions, retryBusy}
 	}
 	return nil
 }
 
 // acquireSession reserves a slot for a session, and evicts another session if there is no free one.
-func (ad *admission) acquireSession(address string) error {
+func (ad *admission) acquireSession(address string, c claim) error {
 	for {
-		candidate, err := ad.tryAcquireSession(address)
-		if err == nil || candidate == nil {
+		makeRoom, err := ad.tryAcquireSession(address, c)
+		if makeRoom == nil {
 			return err
 		}
-		candidate.evict()
+		makeRoom()
 	}
 }
 
-// tryAcquireSession reserves a free slot. On failure it also returns a session whose eviction would help, if any.
-func (ad *admission) tryAcquireSession(address string) (candidate *instance, err error) {
+// tryAcquireSession reserves a free slot, fails, or returns a function that evicts a session. The caller then tries again.
+func (ad *admission) tryAcquireSession(address string, c claim) (makeRoom func(), err error) {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
-	if err := ad.checkOpen(); err != nil {
+	if err := ad.checkOpen(c); err != nil {
 		return nil, err
 	}
 	defer ad.warnOfSessions(address) // also on failure: a small limit can be reached without ever being nearly reached
-	switch {
-	case address != "" && ad.perAddress[address] >= ad.limits.SessionsPerAddress:
-		return evictionCandidate(ad.registry, address), &LimitError{LimitSessionsPerAddress, ad.limits.SessionsPerAddress, ad.sessionRetry.wait()}
-	case ad.sessions >= ad.limits.Sessions:
-		return evictionCandidate(ad.registry, ""), &LimitError{LimitSessions, ad.limits.Sessions, ad.sessionRetry.wait()}
+	if address != "" {
+		makeRoom, err = ad.checkSessions(Shortage{LimitSessionsPerAddress, ad.perAddress[address], ad.limits.SessionsPerAddress}, address, c)
 	}
-	ad.sessions++
-	ad.perAddress[address]++
-	return nil, nil
+	if makeRoom == nil && err == nil {
+		makeRoom, err = ad.checkSessions(Shortage{LimitSessions, ad.sessions, ad.limits.Sessions}, "", c)
+	}
+	if makeRoom == nil && err == nil {
+		ad.sessions++
+		ad.perAddress[address]++
+	}
+	return makeRoom, err
+}
+
+// checkSessions applies the limit of an address or, if address is empty, of the server. The caller holds mu.
+func (ad *admission) checkSessions(limit Shortage, address string, c claim) (makeRoom func(), err error) {
+	if limit.Used < limit.Max {
+		return nil, nil
+	}
+	if idle := evictionCandidate(ad.registry, address); idle != nil {
+		return idle.evict, nil
+	}
+	if limit.Used < c.places(limit.Max) {
+		return nil, nil
+	}
+	if visit := c.displaceable(ad.registry, address); visit != nil {
+		return visit.displace, nil
+	}
+	return nil, &LimitError{limit.Limit, limit.Max, ad.sessionRetry.wait()}
 }
 
 // register adds a session that has a slot to the registry, unless draining began while the session was being built.
@@ -135,25 +155,41 @@ func (ad *admission) journalLimitError() error {
 	return &LimitError{LimitJournals, ad.limits.Journals, nextExpiry(ad.registry, ad.limits.IdleExpiry, ad.sessionRetry.wait())}
 }
 
-func (ad *admission) acquireViewer() error {
+// acquireViewer counts a viewer. The viewers of a visit that it displaces still count until their connections have closed.
+func (ad *admission) acquireViewer(c claim) error {
 	ad.mu.Lock()
-	defer ad.mu.Unlock()
-	if err := ad.checkViewerLimit(); err != nil {
-		return err
+	visit, err := ad.roomForViewer(c)
+	if err == nil {
+		ad.viewers++
+		ad.warn(limitKey{limit: LimitViewers}, ad.viewers, ad.limits.Viewers)
 	}
-	ad.viewers++
-	ad.warn(limitKey{limit: LimitViewers}, ad.viewers, ad.limits.Viewers)
-	return nil
+	ad.mu.Unlock()
+	if visit != nil {
+		visit.displace()
+	}
+	return err
 }
 
 // canAddViewer returns the error that acquireViewer would return.
-func (ad *admission) canAddViewer() error {
+func (ad *admission) canAddViewer(c claim) error {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
-	return ad.checkViewerLimit()
+	_, err := ad.roomForViewer(c)
+	return err
 }
 
-// checkViewerLimit is canAddViewer for a caller that holds mu.
+// roomForViewer returns the visit that a viewer must displace, if any. The caller holds mu.
+func (ad *admission) roomForViewer(c claim) (*instance, error) {
+	err := ad.checkViewerLimit()
+	if err != nil && ad.viewers == ad.limits.Viewers { // one at a time, or several viewers would take the same place
+		if visit := c.displaceable(ad.registry, ""); visit != nil {
+			return visit, nil
+		}
+	}
+	return nil, err
+}
+
+// checkViewerLimit fails if the limit on viewers is reached. The caller holds mu.
 func (ad *admission) checkViewerLimit() error {
 	if ad.viewers >= ad.limits.Viewers {
 		return &LimitError{LimitViewers, ad.limits.Viewers, ad.viewerRetry.wait()}

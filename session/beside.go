@@ -188,7 +188,7 @@ func (b *sideBySide) remove(sub *Subscriber) (last bool) {
 // SubscribeBeside adds a viewer of the same run under the other consensus algorithm. It has the session's clock, and can't act. It fails as
 // Subscribe does, or with ErrNoBeside.
 func (s *Session) SubscribeBeside(ctx context.Context) (*Subscriber, error) {
-	if err := s.live.manager.admission.acquireViewer(); err != nil {
+	if err := s.live.manager.admission.acquireViewer(creating); err != nil {
 		return nil, err
 	}
 	sub := newSubscriber(s, true)

@@ -42,7 +42,7 @@ func (m *Manager) Create(r Request) (_ *Session, err error) {
 	resume := r.yield()
 	m.overload.awaitTurn(m.ctx)
 	resume()
-	if err := m.admission.acquireSession(r.Address); err != nil {
+	if err := m.admission.acquireSession(r.Address, creating); err != nil {
 		return nil, err
 	}
 	var servers int

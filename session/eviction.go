@@ -13,6 +13,8 @@ import (
 //   - Other sessions need its memory (clusterMemory.reclaim).
 //   - Its browser has moved on (Session.Leave).
 //
+// A visit can also lose its slot while it has viewers (instance.displace).
+//
 // Every case ends in instance.unload. The session's journal stays, so the next request resumes it (see lookup.go).
 // Journals are deleted separately, in persist/eviction.go.
 

@@ -46,11 +46,7 @@ func (s *instance) start(a *actor) error {
 	}
 	err := s.own()
 	if err == nil {
-		c := creating
-		if a.persistence.stored() {
-			c = resuming
-		}
-		err = s.manager.memory.admit(s, a, c)
+		err = s.manager.memory.admit(s, a, claimOf(a.persistence.stored()))
 	}
 	if err == nil {
 		err = s.manager.admission.register(s)

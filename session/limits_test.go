@@ -67,7 +67,7 @@ func TestWokenSessionsAreLimited(t *testing.T) {
 	limits.SessionsPerAddress = 2
 	inBubble(t, limits, func(t *testing.T, m *Manager) {
 		var all []*Session
-		for range 4 {
+		for range 5 {
 			all = append(all, create(t, m, Request{Address: "a"}))
 		}
 		from := func(address string, s *Session) *Session {
@@ -84,6 +84,7 @@ func TestWokenSessionsAreLimited(t *testing.T) {
 		if awake(m, all[1]) {
 			t.Error("the one that nobody watches keeps its place")
 		}
+		defer subscribe(t, from("a", all[4]), nil).Close() // the margin for stored clusters
 		_, err := m.FindFrom("a", all[3].ID())
 		wantLimit(t, err, LimitSessionsPerAddress)
 		_, err = m.FindViewFrom("a", all[3].View())

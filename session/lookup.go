@@ -67,7 +67,7 @@ func (m *Manager) resumeOnce(name, id, address string) (*instance, error) {
 
 // resume loads the stored session with this name, or recreates a visit from its ID.
 func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
-	if err := m.admission.acquireSession(address); err != nil {
+	if err := m.admitReturn(name, address); err != nil {
 		if errors.Is(err, ErrDraining) && !m.store.Durable() {
 			err = ErrUnknown // as it will be after the restart
 		}

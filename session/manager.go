@@ -5,7 +5,7 @@
 //
 //   - create.go builds new sessions.
 //   - lookup.go finds a session by its ID, and resumes it if it is suspended.
-//   - admission.go enforces the limits on sessions, viewers and replays.
+//   - admission.go enforces the limits on sessions, viewers and replays, and priority.go says who comes first.
 //   - eviction.go removes idle sessions from memory.
 //   - memory.go bounds the bytes of all sessions, and reclaim.go frees them.
 //   - capacity.go reports whether a newcomer gets a session.

@@ -21,15 +21,6 @@ const (
 	retryMemory  = 10 * time.Second
 )
 
-// A claim is a reason for a cluster to take more memory.
-type claim int
-
-const (
-	creating claim = iota + 1
-	growing
-	resuming // a stored cluster
-)
-
 // A threshold says what is given up while the clusters take more than a part of their limit.
 type threshold struct {
 	sixteenths int64  // of the limit
@@ -48,7 +39,7 @@ var thresholds = []threshold{
 	{sixteenths: 15, spacing: 1 << 19}, // moves get noticeably slow
 	{sixteenths: 16, denies: creating},
 	{sixteenths: 17, denies: growing, largerThan: clusterBytes}, // Limits.Sessions bounds the smaller ones
-	{sixteenths: 20, denies: resuming},
+	{sixteenths: resumingSixteenths, denies: resuming},
 }
 
 // clusterMemory bounds the bytes of all loaded clusters.

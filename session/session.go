@@ -53,7 +53,7 @@ func (s *Session) Follow(ctx context.Context, readOnly bool, from *Position) (*S
 }
 
 func (s *Session) join(ctx context.Context, readOnly, counted bool, from *Position) (*Subscriber, error) {
-	if err := s.live.manager.admission.acquireViewer(); err != nil {
+	if err := s.live.manager.admission.acquireViewer(s.live.viewerClaim()); err != nil {
 		return nil, err
 	}
 	sub := newSubscriber(s, readOnly)
@@ -77,7 +77,7 @@ func (s *Session) join(ctx context.Context, readOnly, counted bool, from *Positi
 
 // HasRoom fails with the *LimitError with which Subscribe would fail now, or Follow for a member of a class.
 func (s *Session) HasRoom(ctx context.Context, member bool) error {
-	if err := s.live.manager.admission.canAddViewer(); err != nil || member {
+	if err := s.live.manager.admission.canAddViewer(s.live.viewerClaim()); err != nil || member {
 		return err
 	}
 	return s.live.peek(ctx, func(a *actor) error { return a.viewers.checkLimit() })

@@ -302,8 +302,9 @@ func TestWokenClustersCountForTheirVisitor(t *testing.T) {
 	limits := newDefaultLimits()
 	limits.SessionsPerAddress = 1
 	s := newSite(t, limits, Options{})
-	one, two := s.create(""), s.create("")
+	one, two, margin := s.create(""), s.create(""), s.create("")
 	s.watch("/s/" + one.ID + "/stream").next()
+	s.watch("/s/" + margin.ID + "/stream").next()
 	wantPage(t, s.get("/s/"+one.ID), http.StatusOK, "en")
 	wantPage(t, s.get("/s/"+two.ID), http.StatusTooManyRequests, "en")
 	for _, path := range []string{"/s/" + two.ID + "/state", "/v/" + session.ViewOf(two.ID) + "/state", "/teach/" + two.ID + "/state"} {

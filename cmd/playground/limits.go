@@ -14,7 +14,7 @@ import (
 func limitOptions() []option {
 	limits, classes := session.LimitsFor(availableMemory(), runtime.GOMAXPROCS(0)), classroom.DefaultLimits()
 	return []option{
-		{"max-sessions", strconv.Itoa(limits.Sessions), "maximum number of active clusters; the default depends on memory and CPUs. At the limit, a cluster without viewers is suspended to make room", setLimit(func(c *config) *int { return &c.limits.Sessions })},
+		{"max-sessions", strconv.Itoa(limits.Sessions), "maximum number of active clusters; the default depends on memory and CPUs. At the limit, a cluster without viewers is suspended to make room, and stored clusters can exceed it by a quarter", setLimit(func(c *config) *int { return &c.limits.Sessions })},
 		{"max-sessions-per-address", strconv.Itoa(limits.SessionsPerAddress), "maximum number of active clusters per client IP address; a cluster counts against the address that created or resumed it", setLimit(func(c *config) *int { return &c.limits.SessionsPerAddress })},
 		{"max-viewers", strconv.Itoa(limits.Viewers), "maximum number of concurrent viewers", setLimit(func(c *config) *int { return &c.limits.Viewers })},
 		{"max-viewers-per-session", strconv.Itoa(limits.ViewersPerSession), "maximum number of concurrent viewers per cluster", setLimit(func(c *config) *int { return &c.limits.ViewersPerSession })},

@@ -149,6 +149,16 @@ func (s *store) Resume(name string) (Session, *Snapshot, error) {
 	return nil, nil, err
 }
 
+// Has reports whether a store from this package has a usable session with this name. It doesn't affect the session's owner.
+func Has(in Store, name string) bool {
+	s, ok := in.(*store)
+	if ok {
+		_, err := s.journals.Read(s.ctx, name)
+		ok = err == nil
+	}
+	return ok
+}
+
 // use marks a journal as used by a live session. If the journal is being removed, use waits until it is gone.
 func (s *store) use(k *session) {
 	s.mu.Lock()
