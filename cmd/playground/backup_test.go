@@ -81,7 +81,7 @@ func TestADamagedRecordIsReportedAsPermanentAndARestoreRepairsIt(t *testing.T) {
 	if ready := c.page("/readyz"); !strings.Contains(ready, "playground data restore") {
 		t.Errorf("/readyz says %q", ready)
 	}
-	playground(t, nil, "data", "restore", "-data", dir, archive).want(t, exitUnusable, "Stop that server first")
+	playground(t, nil, "data", "restore", "-data", dir, archive).want(t, exitUnusable, "stop that server first")
 	if c.kill(); !strings.Contains(c.log.String(), "cure=\"run `playground data restore`") {
 		t.Errorf("the log names no remedy: %s", c.log)
 	}
@@ -100,5 +100,56 @@ func TestABackupThatWouldBeEmptyIsAnError(t *testing.T) {
 	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "would be empty")
 	if kept, err := os.ReadFile(archive); err != nil || string(kept) != "yesterday's" {
 		t.Errorf("the earlier backup is now %q, %v", kept, err)
+	}
+}
+
+// A damaged backup, also one from a version that didn't check, restores everything else.
+func TestADamagedBackupRestoresTheRestAndAnEarlierOneCompletesIt(t *testing.T) {
+	dir, archives := t.TempDir(), t.TempDir()
+	good, bad := filepath.Join(archives, "good.tar.gz"), filepath.Join(archives, "bad.tar.gz")
+	must(t, os.CopyFS(dir, os.DirFS(filepath.Join(damagedFixture, "data"))))
+	playground(t, nil, "data", "backup", "-data", dir, good).want(t, exitOK, "Clusters: 7, links: 6, classes: 6, records: 25")
+	for _, pattern := range []string{"journals/*.jsonl", "links/*", "classes/*.class", "records/r-roster.*"} {
+		files, _ := filepath.Glob(filepath.Join(dir, pattern)) // the pattern is valid
+		must(t, os.Truncate(files[0], 20))
+	}
+	playground(t, nil, "data", "backup", "-data", dir, bad).want(t, exitFailed, "The backup has everything else")
+
+	fresh := filepath.Join(t.TempDir(), "data")
+	for _, step := range []struct {
+		dir, archive   string
+		code           int
+		stdout, stderr string
+	}{
+		{fresh, bad, exitFailed, "Created the directory " + fresh, "also restore a backup from before the damage"},
+		{fresh, bad, exitFailed, "Already the same as in the backup: 6 clusters, 5 links, 5 classes, 24 records.", "r-roster."},
+		{fresh, good, exitOK, "Restored: 1 cluster, 1 link, 1 class, 1 record.", ""},
+		{dir, bad, exitFailed, "Nothing was copied", "still has damage"},
+		{dir, good, exitOK, "Restored: 1 cluster, 1 link, 1 class, 1 record.", ""},
+	} {
+		got := playground(t, nil, "data", "restore", "-data", step.dir, step.archive)
+		if got.want(t, step.code, step.stderr); !strings.Contains(got.stdout, step.stdout) {
+			t.Errorf("got %q, want %q", got.stdout, step.stdout)
+		}
+	}
+}
+
+func TestARestoreSaysThatADeletedStudentStaysDeleted(t *testing.T) {
+	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
+	c := startChild(t, dir)
+	defer func() { c.kill() }()
+	results, page := c.submit("/assignments", url.Values{"title": {"Week 1"}, "lesson": {"election"}})
+	c.submit(matchIn(page, `(/a/\w+)`), url.Values{"name": {"Ann Lee"}, "identifier": {"7"}})
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitOK, "")
+	c.submit(results+matchIn(c.page(results), `(/students/\w+)`)+"/delete", url.Values{"confirmed": {"on"}})
+	c.kill()
+	if got := playground(t, nil, "data", "restore", "-data", dir, archive); !strings.Contains(got.stdout, "has deleted the student: 1 record.") {
+		t.Errorf("%+v", got)
+	}
+
+	second := t.TempDir()
+	playground(t, nil, "data", "restore", "-data", second, archive).want(t, exitOK, "")
+	if c = startChild(t, second); !strings.Contains(c.page(results), "Ann Lee") {
+		t.Error("a second server doesn't show the student")
 	}
 }

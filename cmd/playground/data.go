@@ -16,18 +16,20 @@ import (
 
 	"raftplayground/internal/store/disk"
 	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/store/transfer"
-	"raftplayground/session/journal"
 )
 
 const dataUsage = `Usage: playground data backup  (-data DIR | -cluster URLS) FILE   write a .tar.gz archive, while the server keeps running
-       playground data restore (-data DIR | -cluster URLS) FILE   copy an archive back
+       playground data restore (-data DIR | -cluster URLS) FILE   bring back what is missing or damaged
        playground data import -data DIR -cluster URLS             copy a data directory into NATS
        playground data export -data DIR -cluster URLS             copy NATS into a data directory
 
 Copies all clusters, links, classes, learner records, assignments and LTI data, and keeps their URLs. It never changes the source
 or discards work at the destination, so you can run it again at any time. Except for a backup, stop the server that uses DIR first.
 Replicas can keep running. If FILE is -, the archive goes to standard output, or comes from standard input.
+
+If data is damaged, a backup names it, saves everything else without replacing an earlier file, and exits with 1.
 
 Options:
 `
@@ -55,15 +57,17 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 	case "backup":
 		return backUp(ctx, o, log, stdout, stderr)
 	case "restore":
-		return restore(ctx, o, log, stdout, stderr)
+		return restore(ctx, o, stdout, stderr)
 	}
-	return copyBetween(ctx, o, direction == "export", log, stdout, stderr)
+	return copyBetween(ctx, o, direction == "export", log, stderr, func(r transfer.Report, err error) int {
+		return printCopy(r, err, log, stdout, stderr)
+	})
 }
 
-// copyBetween copies a data directory into NATS, or exports NATS to the directory.
-func copyBetween(ctx context.Context, o dataOptions, export bool, log *slog.Logger, stdout, stderr io.Writer) (exit int) {
+// copyBetween copies a data directory into NATS, or exports NATS to the directory. finish gets the result, and returns the exit code.
+func copyBetween(ctx context.Context, o dataOptions, export bool, log *slog.Logger, stderr io.Writer, finish func(transfer.Report, error) int) (exit int) {
 	defer keepOwner(o.dir, &exit, stderr)()
-	dir, code := openDirectory(o.dir, "Stop that server first, or use a copy of the directory", log, stderr)
+	dir, code := openDirectory(o.dir, log, stderr)
 	if dir == nil {
 		return code
 	}
@@ -74,25 +78,37 @@ func copyBetween(ctx context.Context, o dataOptions, export bool, log *slog.Logg
 	}
 	defer disconnect()
 	if export {
-		return copyAll(ctx, cluster, dir, log, stdout, stderr)
+		return finish(transfer.Copy(ctx, cluster, dir, log))
 	}
-	return copyAll(ctx, dir, cluster, log, stdout, stderr)
+	return finish(transfer.Copy(ctx, dir, cluster, log))
 }
 
-func copyAll(ctx context.Context, from, to *transfer.Store, log *slog.Logger, stdout, stderr io.Writer) int {
-	report, err := transfer.Copy(ctx, from, to, log)
-	printCounts(stdout, "clusters", report.Clusters)
-	printCounts(stdout, "links", report.Links)
-	printCounts(stdout, "classes", report.Classes)
-	printCounts(stdout, "records", report.Records)
-	if err != nil {
-		fmt.Fprintf(stderr, "playground: %v\nThe copy is incomplete. Fix the cause and run the same command again.\n", err)
-		return exitFailed
+// printCopy reports on an import or an export.
+func printCopy(r transfer.Report, err error, log *slog.Logger, stdout, stderr io.Writer) int {
+	printCounts(stdout, "clusters", r.Clusters)
+	printCounts(stdout, "links", r.Links)
+	printCounts(stdout, "classes", r.Classes)
+	printCounts(stdout, "records", r.Records)
+	if len(r.Damaged) > 0 {
+		printDamage(stderr, "playground: the source has damaged data, which wasn't copied:", r.Damaged)
+		fmt.Fprintln(stderr, "To get it back, run `playground data restore` at the destination with a backup from before the damage.")
 	}
-	if report == (transfer.Report{}) {
+	if err != nil {
+		return copyFailed(stderr, err)
+	}
+	if [4]transfer.Counts{r.Clusters, r.Links, r.Classes, r.Records} == [4]transfer.Counts{} {
 		log.Warn("there was nothing to copy; check -data and -cluster")
 	}
 	return exitOK
+}
+
+// copyFailed says what to do about an error of transfer.Copy. The caller has already named any damage.
+func copyFailed(stderr io.Writer, err error) int {
+	if !errors.Is(err, transfer.ErrDamaged) {
+		remedy := cmp.Or(storeerr.Remedy(storeerr.Unavailable(err)), "fix the cause above")
+		fmt.Fprintf(stderr, "playground: %v\nThe copy is incomplete. To finish it, %s, and run the command again.\n", err, remedy)
+	}
+	return exitFailed
 }
 
 // openStore opens the store that chooseStore has chosen, or reports why it can't and returns the exit code. done may change *exit.
@@ -101,7 +117,7 @@ func openStore(ctx context.Context, o dataOptions, exit *int, log *slog.Logger, 
 		return openCluster(ctx, o, log, stderr)
 	}
 	handOver := keepOwner(o.dir, exit, stderr)
-	dir, code := openDirectory(o.dir, "Stop that server first", log, stderr)
+	dir, code := openDirectory(o.dir, log, stderr)
 	if dir == nil {
 		handOver()
 		return nil, nil, code
@@ -124,13 +140,10 @@ func keepOwner(dir string, exit *int, stderr io.Writer) func() {
 }
 
 // openDirectory opens a data directory, or reports why it can't and returns the exit code.
-func openDirectory(path, adviceIfInUse string, log *slog.Logger, stderr io.Writer) (*transfer.Store, int) {
+func openDirectory(path string, log *slog.Logger, stderr io.Writer) (*transfer.Store, int) {
 	dir, err := transfer.OpenDir(path, log)
-	if errors.Is(err, journal.ErrInUse) {
-		err = fmt.Errorf("%w\n%s", err, adviceIfInUse)
-	}
 	if err != nil {
-		fmt.Fprintln(stderr, "playground:", disk.Explain(path, err))
+		fmt.Fprintln(stderr, "playground:", explainDirectory(path, err))
 		return nil, exitUnusable
 	}
 	return dir, exitOK
@@ -238,5 +251,5 @@ func checkUsed(dir string) error {
 }
 
 func printCounts(w io.Writer, kind string, c transfer.Counts) {
-	fmt.Fprintf(w, "%-9s %d copied, %d already there, %d newer at the destination, %d skipped, %d failed\n", kind+":", c.Copied, c.Same, c.Newer, c.Skipped, c.Failed)
+	fmt.Fprintf(w, "%-9s %d copied, %d already there, %d newer at the destination, %d skipped, %d failed\n", kind+":", c.Copied, c.Same, c.Newer+c.Deleted, c.Skipped, c.Failed)
 }

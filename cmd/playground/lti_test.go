@@ -41,7 +41,7 @@ func TestLTICommand(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer store.Close()
-		playground(t, nil, "lti", "rotate-key", "-data", dir).want(t, exitUnusable, "Stop that server first")
+		playground(t, nil, "lti", "rotate-key", "-data", dir).want(t, exitUnusable, "stop that server first")
 		if create {
 			if set, err = lti.New(nil, store.Records, nil, nil).PublicKeys(t.Context()); err != nil {
 				t.Fatal(err)

@@ -107,6 +107,9 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 			fmt.Fprintln(stderr, "playground:", disk.Explain(c.data, err))
 			return exitUnusable
 		}
+		checking, stopChecking := context.WithCancel(ctx)
+		defer stopChecking()
+		go logDamage(checking, c.data, log)
 	}
 	if c.cluster != "" {
 		joined, leave, err := joinCluster(ctx, &c, listener, manager, log)

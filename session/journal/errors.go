@@ -23,6 +23,8 @@ var (
 	ErrNotJSON = errors.New("not a JSON value on one line")
 	// ErrDamaged: the stored data is not what was written. The error is a *DamageError.
 	ErrDamaged = errors.New("the journal is damaged")
+	// ErrNote: a stored mark or keyframe is not what was written. Only CheckFile reports it.
+	ErrNote = errors.New("the mark or keyframe is damaged")
 	// ErrQuarantined: the journal was quarantined. The error is a *QuarantineError.
 	ErrQuarantined = errors.New("the journal is quarantined")
 	// ErrClosed: the Journal was closed.

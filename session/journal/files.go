@@ -129,7 +129,7 @@ func (f *Files) Claim(ctx context.Context, name string) (token Token, contents C
 				return err
 			}
 		}
-		if contents, err = f.contents(name, p); err != nil {
+		if contents, err = f.contents(name, p, true); err != nil {
 			return err
 		}
 		token = f.own(s, name, &owned{reached: contents.Reached(), size: p.size, crc: p.crc})
@@ -200,7 +200,7 @@ func (f *Files) Read(ctx context.Context, name string) (contents Contents, err e
 		if err != nil {
 			return err
 		}
-		contents, err = f.contents(name, p)
+		contents, err = f.contents(name, p, false)
 		return err
 	})
 	return contents, err
@@ -212,8 +212,11 @@ func (f *Files) Remove(ctx context.Context, name string, token Token) error {
 		if o.damage != nil {
 			return o.damage
 		}
-		// Remove the lines first. Without them, the other files are ignored and removed at the next start.
-		for _, suffix := range []string{linesSuffix, markSuffix, keyframeSuffix} {
+		// The renamed lines tell the next start that any other files are leftovers, and not those of a lost journal.
+		if err := f.fs.rename(f.path(name, linesSuffix), f.path(name, removedSuffix)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		for _, suffix := range []string{markSuffix, keyframeSuffix, removedSuffix} {
 			if err := f.fs.remove(f.path(name, suffix)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
@@ -226,16 +229,7 @@ func (f *Files) Remove(ctx context.Context, name string, token Token) error {
 // Quarantine implements Journal.
 func (f *Files) Quarantine(ctx context.Context, name string, token Token, reason string) error {
 	return f.change(ctx, name, token, func(s *stripe, _ *owned) error {
-		reason = CutReason(reason)
-		// Write the reason first. From then on the journal counts as quarantined, and the next start finishes the move
-		// if this call does not.
-		if err := replaceFile(f.fs, f.asidePath(name, reasonSuffix), []byte(reason)); err != nil {
-			return err
-		}
-		delete(s.owned, name)
-		f.log.Error("journal quarantined", "session", Short(name), "reason", reason, "directory", f.quarantine(),
-			"cure", "to get the cluster back, move its files out of that directory, and restore a backup")
-		return f.setAside(name)
+		return f.quarantineJournal(name, CutReason(reason), func() { delete(s.owned, name) })
 	})
 }
 

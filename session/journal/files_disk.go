@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/storeerr"
 )
 
 const (
@@ -16,6 +17,7 @@ const (
 	keyframeSuffix  = ".keyframe"
 	reasonSuffix    = ".reason"
 	temporarySuffix = ".tmp"
+	removedSuffix   = ".removed" + temporarySuffix // the lines of a journal that is being removed
 )
 
 func (f *Files) lockPath() string   { return filepath.Join(f.dir, "lock") }
@@ -67,7 +69,10 @@ func (f *Files) readLines(name string) (p parsed, torn int64, err error) {
 
 // contents adds the mark and the keyframe to a journal's lines. Invalid ones are omitted, since the session can
 // continue without them. If the disk fails to read one, that is an error: the session would resume at an earlier moment.
-func (f *Files) contents(name string, p parsed) (Contents, error) {
+//
+// One that is ahead shows that the journal has lost its end. A new owner would overwrite it, so a claim moves it to the quarantine,
+// where CheckFile still finds it.
+func (f *Files) contents(name string, p parsed, claimed bool) (Contents, error) {
 	c := Contents{Header: p.header, Records: p.records}
 	var failed error
 	note := func(suffix, field string) *Note {
@@ -84,6 +89,9 @@ func (f *Files) contents(name string, p parsed) (Contents, error) {
 			f.log.Warn("ignoring a damaged journal file", "session", Short(name), "file", f.path(name, suffix))
 		case n.At > c.Reached():
 			f.log.Warn("ignoring a journal file that is ahead of its journal", "session", Short(name), "file", f.path(name, suffix), "at", n.At, "reached", c.Reached())
+			if claimed {
+				_ = f.fs.rename(f.path(name, suffix), f.asidePath(name, suffix)) // the session can continue in any case
+			}
 			return nil
 		}
 		return n
@@ -167,6 +175,18 @@ func (f *Files) overwrite(path string, content []byte) error {
 		err = closed
 	}
 	return err
+}
+
+// quarantineJournal writes the reason first. From then on the journal counts as quarantined, and the next start finishes the move
+// if this call does not.
+func (f *Files) quarantineJournal(name, reason string, disown func()) error {
+	if err := replaceFile(f.fs, f.asidePath(name, reasonSuffix), []byte(reason)); err != nil {
+		return err
+	}
+	disown()
+	f.log.Error("journal quarantined", "session", Short(name), "reason", reason, "directory", f.quarantine(),
+		"cure", storeerr.Remedy(storeerr.ErrDamaged))
+	return f.setAside(name)
 }
 
 // setAside moves a journal's files to the quarantine. It moves the lines last: while they are still in place, the move

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// tidy completes the work of an earlier process: it finishes quarantining journals, and removes orphaned and temporary
-// files. It ignores files that do not belong to a journal. It returns an error if this process lacks the permission to
-// use a journal.
+// tidy completes the work of an earlier process: it finishes quarantining and removing journals, and removes temporary
+// files. It quarantines what is left of a journal whose lines are lost, and ignores files that do not belong to a journal. It
+// returns an error if this process lacks the permission to use a journal.
 func (f *Files) tidy() error {
 	aside, err := os.ReadDir(f.quarantine())
 	if err != nil {
@@ -35,7 +35,16 @@ func (f *Files) tidy() error {
 	for _, entry := range entries {
 		name, suffix := splitFile(entry.Name())
 		orphan := (suffix == markSuffix || suffix == keyframeSuffix) && !there[name+linesSuffix]
-		if orphan || strings.HasSuffix(suffix, temporarySuffix) {
+		if orphan && !there[name+removedSuffix] {
+			if errors.Is(f.there(name), ErrQuarantined) {
+				err = f.setAside(name)
+			} else {
+				err = f.quarantineJournal(name, "the journal's file is missing", func() {})
+			}
+			if err != nil {
+				f.log.Warn("quarantining a journal failed", "session", Short(name), "error", err)
+			}
+		} else if orphan || strings.HasSuffix(suffix, temporarySuffix) {
 			if err := f.fs.remove(filepath.Join(f.journals(), entry.Name())); err != nil {
 				return err
 			}

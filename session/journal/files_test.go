@@ -225,7 +225,7 @@ func TestOpenFilesRemovesLeftovers(t *testing.T) {
 	d := newDesk(t)
 	d.journal("a", `1`)
 	d.journal("b", `1`)
-	left := []string{"gone.mark", "gone.keyframe", "a.jsonl.tmp", "a.keyframe.tmp", "c.jsonl.tmp"}
+	left := []string{"gone.mark", "gone.keyframe", "gone.removed.tmp", "a.jsonl.tmp", "a.keyframe.tmp", "c.jsonl.tmp"}
 	for _, file := range left {
 		d.write(filepath.Join(d.journals(), file), "x")
 	}

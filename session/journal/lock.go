@@ -20,7 +20,7 @@ func lockDirectory(path string) (*os.File, error) {
 		holder, _ := io.ReadAll(io.LimitReader(f, 32))
 		f.Close()
 		if errors.Is(err, disk.ErrLocked) {
-			return nil, fmt.Errorf("%w: process %s; stop it first, or use another directory", ErrInUse, strings.TrimSpace(string(holder)))
+			return nil, fmt.Errorf("%w: process %s; stop that server first, or use another directory", ErrInUse, strings.TrimSpace(string(holder)))
 		}
 		return nil, fmt.Errorf("locking %s: %w", path, err)
 	}

@@ -110,7 +110,7 @@ func (s *Store) CopiedAt(r Record) time.Time {
 	return time.Time{}
 }
 
-func (l *local) path(key string) string { return filepath.Join(l.dir, filePrefix+key) }
+func (l *local) path(key string) string { return filepath.Join(l.dir, FileName(key)) }
 
 func (l *local) lockFor(key string) *sync.RWMutex {
 	return &l.keyLocks[crc32.ChecksumIEEE([]byte(key))%uint32(len(l.keyLocks))]

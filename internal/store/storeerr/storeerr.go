@@ -36,7 +36,7 @@ func Remedy(err error) string {
 	case !errors.Is(err, ErrUnavailable):
 		return ""
 	case errors.Is(err, ErrDamaged):
-		return "run `playground data restore` with the latest backup, which replaces damaged records and keeps newer work"
+		return "run `playground data restore` with a backup from before the damage, which replaces what is damaged and keeps newer work"
 	case errors.Is(err, ErrNewer):
 		return "run the newer version of the playground again"
 	case errors.As(err, new(*net.OpError)): // a firewall's refusal is a permission error too

@@ -37,58 +37,29 @@ func (c *Contents) add(name string) {
 	}
 }
 
-// Pack writes a data directory as a .tar.gz archive. It only reads, so a server of any version may be using the directory: a server
-// appends to a file or replaces it atomically. After an error, the archive lacks its end, and Unpack rejects it.
-func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, err error) {
+// Pack writes a data directory as a .tar.gz archive, and returns the damage that it finds. The archive has every file that can be read,
+// damaged or not. Pack only reads, so a server of any version may be using the directory: a server appends to a file or replaces it
+// atomically. After an error, the archive lacks its end, and Unpack rejects it.
+func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, damage []Damage, err error) {
 	compressed := gzip.NewWriter(w)
-	archive, packed := tar.NewWriter(compressed), map[string]bool{}
-	visit := func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && !packed[name] {
-			if err = packFile(archive, dir, name); err == nil {
-				packed[name] = true
-				c.add(name)
-			}
-		}
-		if errors.Is(err, fs.ErrNotExist) { // deleted in the meantime, or never created by this version
-			err = nil
-		}
-		return errors.Join(err, ctx.Err())
-	}
+	archive := tar.NewWriter(compressed)
 	// The second pass adds the files that appeared during the first, such as the work of a student whom a roster already lists.
-	for _, top := range slices.Concat(archived, archived) {
-		if err := fs.WalkDir(dir, top, visit); err != nil {
-			return c, err
+	damage, err = inspect(ctx, dir, 2, func(name string, info fs.FileInfo, content []byte) error {
+		c.add(name)
+		// The exact time says when a cluster or link was last used.
+		err := archive.WriteHeader(&tar.Header{Name: name, Size: int64(len(content)), Mode: 0o600, ModTime: info.ModTime(), Format: tar.FormatPAX})
+		if err == nil {
+			_, err = archive.Write(content)
 		}
-	}
-	if c == (Contents{}) {
-		return c, ErrEmpty
-	}
-	if err := archive.Close(); err != nil {
-		return c, err
-	}
-	return c, compressed.Close()
-}
-
-func packFile(archive *tar.Writer, dir fs.FS, name string) error {
-	file, err := dir.Open(name)
-	if err != nil {
 		return err
+	})
+	if err == nil && c == (Contents{}) {
+		err = ErrEmpty
 	}
-	defer file.Close()
-	info, err := file.Stat()
-	if err != nil {
-		return err
-	}
-	content, err := io.ReadAll(file) // its size may differ from info's by now
-	if err != nil {
-		return err
-	}
-	// The exact time says when a cluster or link was last used.
-	err = archive.WriteHeader(&tar.Header{Name: name, Size: int64(len(content)), Mode: 0o600, ModTime: info.ModTime(), Format: tar.FormatPAX})
 	if err == nil {
-		_, err = archive.Write(content)
+		err = errors.Join(archive.Close(), compressed.Close())
 	}
-	return err
+	return c, damage, err
 }
 
 // Unpack extracts an archive from Pack into an empty directory. It fails unless the archive is complete and has something to restore.

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 	"testing/fstest"
 )
@@ -29,7 +30,7 @@ func (d changingDir) Open(name string) (fs.File, error) {
 func TestPackFollowsARunningServer(t *testing.T) {
 	files := fstest.MapFS{"records/r-roster": {}, "records/tmp-1": {}, "lock": {}, "lost+found/1": {}}
 	var archive bytes.Buffer
-	contents, err := Pack(t.Context(), changingDir{files, func(name string) error {
+	contents, _, err := Pack(t.Context(), changingDir{files, func(name string) error {
 		if name == "records/r-roster" {
 			delete(files, "records/tmp-1")
 			files["records/r-learner"] = &fstest.MapFile{Data: []byte("work")}
@@ -45,11 +46,21 @@ func TestPackFollowsARunningServer(t *testing.T) {
 	}
 }
 
-func TestPackFailsIfAFileCannotBeRead(t *testing.T) {
+func TestPackGoesOnAfterAFileThatTheDiskCannotRead(t *testing.T) {
+	dir := changingDir{fstest.MapFS{"links/a": {}, "links/b": {}}, func(name string) error {
+		return map[string]error{"links/a": &fs.PathError{Op: "open", Path: name, Err: syscall.EIO}}[name]
+	}}
+	contents, damage, err := Pack(t.Context(), dir, io.Discard)
+	if err != nil || contents != (Contents{Links: 1}) || len(damage) != 1 || damage[0].Name != "links/a" {
+		t.Errorf("got %+v, %v, %v", contents, damage, err)
+	}
+}
+
+func TestPackFailsWithoutThePermissionToReadAFile(t *testing.T) {
 	dir := changingDir{fstest.MapFS{"records/r-a": {}, "records/r-b": {}}, func(name string) error {
 		return map[string]error{"records/r-b": fs.ErrPermission}[name]
 	}}
-	if _, err := Pack(t.Context(), dir, io.Discard); !errors.Is(err, fs.ErrPermission) {
+	if _, _, err := Pack(t.Context(), dir, io.Discard); !errors.Is(err, fs.ErrPermission) {
 		t.Errorf("got %v", err)
 	}
 }

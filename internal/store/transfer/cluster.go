@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"raftplayground/session/journal"
+	journals "raftplayground/session/journal/jetstream"
 )
 
 // cluster copies the journal of one cluster. usedLater reports whether the source was used after the destination.
@@ -15,15 +17,30 @@ import (
 // somebody has worked there, and it stays as it is.
 func (c *copier) cluster(ctx context.Context, name string, usedLater bool) (outcome, error) {
 	source, err := c.from.Journals.Read(ctx, name)
-	if errors.Is(err, journal.ErrUnknown) || errors.Is(err, journal.ErrQuarantined) {
+	switch {
+	case errors.Is(err, journal.ErrUnknown):
 		return skipped, nil
-	}
-	if err != nil {
+	case errors.Is(err, journal.ErrQuarantined):
+		c.noteDamage("cluster "+name, setAside)
+		return skipped, nil
+	case errors.Is(err, journal.ErrDamaged):
+		c.noteDamage("cluster "+name, "is damaged")
+		return damaged, nil
+	case err != nil:
 		return 0, err
 	}
 	// Claiming a journal interrupts the replica that is using it, so look first.
 	to := c.to.Journals
 	there, err := to.Read(ctx, name)
+	if errors.Is(err, journal.ErrDamaged) || errors.Is(err, journal.ErrQuarantined) {
+		shared, ok := to.(*journals.Journals)
+		if !ok { // a restore has called SetAside, so this is an export
+			return 0, fmt.Errorf("%w at the destination; use a new directory", err)
+		}
+		if err = shared.SetAside(ctx, name); err == nil {
+			there, err = to.Read(ctx, name)
+		}
+	}
 	var token journal.Token
 	switch {
 	case errors.Is(err, journal.ErrUnknown):

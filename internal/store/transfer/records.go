@@ -34,7 +34,7 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	err = inParallel(ctx, learnerKeys, func(key string) {
 		id, _ := learner.IDOf(key)
 		if err := learners.Copy(ctx, id); !errors.Is(err, learner.ErrForward) {
-			c.countRecord(counts, key, err)
+			c.countRecord(ctx, counts, key, err)
 			return
 		}
 		c.mu.Lock()
@@ -47,15 +47,15 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	slices.Sort(forwardKeys)
 	for _, key := range forwardKeys { // one at a time, because several can lead to the same record
 		id, _ := learner.IDOf(key)
-		if c.countRecord(counts, key, learners.CopyForward(ctx, id)); ctx.Err() != nil {
+		if c.countRecord(ctx, counts, key, learners.CopyForward(ctx, id)); ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 	}
 	err = inParallel(ctx, otherKeys, func(key string) {
 		if id, ok := assignment.IDOf(key); ok {
-			c.countRecord(counts, key, assignment.Copy(ctx, c.from.Records, c.to.Records, id))
+			c.countRecord(ctx, counts, key, assignment.Copy(ctx, c.from.Records, c.to.Records, id))
 		} else {
-			c.countRecord(counts, key, c.from.Records.CopyTo(ctx, c.to.Records, key, nil))
+			c.countRecord(ctx, counts, key, c.from.Records.CopyTo(ctx, c.to.Records, key, nil))
 		}
 	})
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	batches, err := lti.PlanCopy(ctx, c.from.Records, c.to.Records, ltiKeys)
 	for _, batch := range batches {
 		if err == nil {
-			err = inParallel(ctx, batch, func(key string) { c.countRecord(counts, key, lti.Copy(ctx, c.from.Records, c.to.Records, key)) })
+			err = inParallel(ctx, batch, func(key string) { c.countRecord(ctx, counts, key, lti.Copy(ctx, c.from.Records, c.to.Records, key)) })
 		}
 	}
 	return err
@@ -88,13 +88,19 @@ func (c *copier) memberships(ctx context.Context) func(string, learner.ID) (lear
 	}
 }
 
-func (c *copier) countRecord(counts *Counts, key string, err error) {
+func (c *copier) countRecord(ctx context.Context, counts *Counts, key string, err error) {
 	result := copied
 	switch {
 	case errors.Is(err, records.ErrSame):
 		result, err = same, nil
 	case errors.Is(err, records.ErrNewer):
 		result, err = newer, nil
+		if _, there := c.to.Records.Get(ctx, key); errors.Is(there, records.ErrNotFound) {
+			result = deleted
+		}
+	case errors.Is(err, records.ErrDamaged): // at the source, because a damaged destination is replaced
+		c.noteDamage("record "+key, "is damaged")
+		result, err = damaged, nil
 	case errors.Is(err, records.ErrNotFound):
 		result, err = skipped, nil
 	}

@@ -1,14 +1,17 @@
-// Package transfer copies clusters, links, classes and records between data directories and NATS, and packs a directory as a backup.
+// Package transfer copies clusters, links, classes and records between data directories and NATS, packs a directory as a backup,
+// and finds the damage in one.
 //
 // Every record keeps its name, so every URL keeps working. A copy never changes the source and never discards work at
 // the destination, so it is safe to repeat, including after an interruption.
 package transfer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 
 	"raftplayground/classroom/register"
@@ -25,6 +28,8 @@ const (
 	copied  outcome = iota
 	same            // the destination already had it
 	newer           // the destination has a version that must not be replaced
+	deleted         // a teacher has deleted the student at the destination
+	damaged         // the source's version is unusable
 	skipped         // it is quarantined, or expired during the copy
 )
 
@@ -33,12 +38,19 @@ type Counts struct {
 	Copied  int
 	Same    int // already at the destination
 	Newer   int // changed at the destination, and left as they are
+	Deleted int // deleted at the destination, and left out
 	Skipped int // quarantined at the source, or expired during the copy
 	Failed  int
 }
 
 // Report is the result of a copy.
-type Report struct{ Clusters, Links, Classes, Records Counts }
+type Report struct {
+	Clusters, Links, Classes, Records Counts
+	Damaged                           []Damage // at the source, including what is quarantined
+}
+
+// ErrDamaged means that everything was copied, except for what is damaged at the source.
+var ErrDamaged = errors.New("the source has damaged data")
 
 // workers is how many records are copied at a time. Most of the time is spent waiting for disk syncs.
 const workers = 8
@@ -49,6 +61,9 @@ func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err
 	ctx, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	c := &copier{from: from, to: to, log: log, abort: abort}
+	defer func() {
+		r.Damaged = slices.SortedFunc(slices.Values(c.damage), func(a, b Damage) int { return cmp.Compare(a.Name, b.Name) })
+	}()
 	// Classes come after clusters, because they refer to them.
 	if err := c.clusters(ctx, &r.Clusters); err != nil {
 		return r, fmt.Errorf("copying clusters: %w", err)
@@ -62,8 +77,11 @@ func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err
 	if err := c.records(ctx, &r.Records); err != nil {
 		return r, fmt.Errorf("copying records: %w", err)
 	}
-	if failed := r.Clusters.Failed + r.Links.Failed + r.Classes.Failed + r.Records.Failed; failed > 0 {
-		return r, fmt.Errorf("%d of the records couldn't be copied; the log names them", failed)
+	switch {
+	case c.failures > 0:
+		return r, fmt.Errorf("%d of the records couldn't be copied; the log says why", c.failures)
+	case r.Clusters.Failed+r.Records.Failed > 0:
+		return r, ErrDamaged
 	}
 	return r, nil
 }
@@ -72,7 +90,16 @@ type copier struct {
 	from, to *Store
 	log      *slog.Logger
 	abort    context.CancelCauseFunc
-	mu       sync.Mutex // guards the counts
+
+	mu       sync.Mutex // also guards the counts
+	failures int        // other than damage at the source
+	damage   []Damage
+}
+
+func (c *copier) noteDamage(name, problem string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.damage = append(c.damage, Damage{Name: name, Problem: problem})
 }
 
 func (c *copier) clusters(ctx context.Context, counts *Counts) error {
@@ -140,9 +167,9 @@ func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err err
 	switch {
 	case err != nil:
 		counts.Failed++
+		c.failures++
 		c.log.Error("copying a record failed", record, "error", err)
-		damaged := errors.Is(err, records.ErrDamaged) || errors.Is(err, journal.ErrDamaged)
-		if errors.Is(err, storeerr.ErrUnavailable) && !damaged || errors.Is(err, journal.ErrFull) || errors.Is(err, records.ErrFull) {
+		if errors.Is(err, storeerr.ErrUnavailable) || errors.Is(err, journal.ErrFull) || errors.Is(err, records.ErrFull) {
 			// All others would fail too, and slowly.
 			c.abort(err)
 		}
@@ -153,6 +180,10 @@ func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err err
 	case result == newer:
 		counts.Newer++
 		c.log.Info("kept the destination's version", record)
+	case result == deleted:
+		counts.Deleted++
+	case result == damaged:
+		counts.Failed++
 	case result == skipped:
 		counts.Skipped++
 		c.log.Warn("skipped a record that is quarantined or has just expired", record)

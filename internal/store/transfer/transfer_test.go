@@ -1,9 +1,12 @@
 package transfer
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"reflect"
 	"strconv"
 	"testing"
@@ -84,7 +87,7 @@ func dump(t *testing.T, s *Store) (all []any) {
 
 func wantCopy(t *testing.T, from, to *Store, want Report) {
 	t.Helper()
-	if got, err := Copy(t.Context(), from, to, quiet); err != nil || got != want {
+	if got, err := Copy(t.Context(), from, to, quiet); err != nil || !reflect.DeepEqual(got, want) {
 		t.Fatalf("got %+v, %v\nwant %+v", got, err, want)
 	}
 }
@@ -104,24 +107,24 @@ func TestCopyCanBeRepeated(t *testing.T) {
 		_, err := from.Links.Put(t.Context(), "1.run")
 		must(t, err)
 		copied, same, newer := Counts{Copied: 1}, Counts{Same: 1}, Counts{Newer: 1}
-		wantCopy(t, from, to, Report{copied, copied, copied, copied})
+		wantCopy(t, from, to, Report{copied, copied, copied, copied, nil})
 		wantEqual(t, dump(t, to), dump(t, from))
-		wantCopy(t, from, to, Report{same, same, same, same})
+		wantCopy(t, from, to, Report{same, same, same, same, nil})
 
 		// Later work at the source is added.
 		work(t, from, "2")
 		teach(t, from, 2)
-		wantCopy(t, from, to, Report{copied, same, copied, copied})
+		wantCopy(t, from, to, Report{copied, same, copied, copied, nil})
 		wantEqual(t, dump(t, to), dump(t, from))
 
 		// Work at the destination stays, even if the source's journal has grown longer.
 		work(t, to, "3")
 		teach(t, to, 3)
 		before := dump(t, to)
-		wantCopy(t, from, to, Report{newer, same, newer, newer})
+		wantCopy(t, from, to, Report{newer, same, newer, newer, nil})
 		work(t, from, "4")
 		work(t, from, "5")
-		wantCopy(t, from, to, Report{newer, same, newer, newer})
+		wantCopy(t, from, to, Report{newer, same, newer, newer, nil})
 		wantEqual(t, dump(t, to), before)
 	})
 }
@@ -170,11 +173,96 @@ func TestInterruptedCopyIsCompleted(t *testing.T) {
 	}
 }
 
+// A server has quarantined the journal. If its checksums are valid, it couldn't be replayed, and nothing of it may come back.
+func TestAQuarantinedJournalIsReplaced(t *testing.T) {
+	for broken, wantRecords := range map[string]int{"3": 2, "": 1} {
+		backup, dir := t.TempDir(), t.TempDir()
+		from, err := OpenDir(backup, quiet)
+		must(t, err)
+		defer from.Close()
+		work(t, from, "1")
+		to, err := OpenDir(dir, quiet)
+		must(t, err)
+		for _, record := range []string{"1", "2", "3"} {
+			work(t, to, record)
+		}
+		token, _, err := to.Journals.Claim(t.Context(), "a")
+		must(t, errors.Join(err, to.Journals.Quarantine(t.Context(), "a", token, "damaged"), to.Close()))
+		if file := filepath.Join(dir, "quarantine", "a.jsonl"); broken != "" {
+			content, err := os.ReadFile(file)
+			must(t, errors.Join(err, os.WriteFile(file, bytes.Replace(content, []byte(`"record":`+broken), []byte(`"record":0`), 1), 0o600)))
+		}
+
+		repair, err := SetAside(t.Context(), dir, backup)
+		must(t, err)
+		to, err = OpenDir(dir, quiet)
+		must(t, err)
+		defer to.Close()
+		_, err = Copy(t.Context(), from, to, quiet)
+		must(t, err)
+		got, err := to.Journals.Read(t.Context(), "a")
+		if err != nil || len(got.Records) != wantRecords || !isFile(filepath.Join(repair.Dir, "quarantine", "a.jsonl")) {
+			t.Errorf("got %q, %v, and %+v; want %d records", got.Records, err, repair, wantRecords)
+		}
+	}
+}
+
+func TestAJournalThatIsCutShortStaysDamagedAfterAVisit(t *testing.T) {
+	dir := t.TempDir()
+	s, err := OpenDir(dir, quiet)
+	must(t, err)
+	defer s.Close()
+	work(t, s, "1")
+	work(t, s, "2")
+	file := filepath.Join(dir, "journals", "a.jsonl")
+	info, err := os.Stat(file)
+	must(t, err)
+	must(t, os.Truncate(file, info.Size()-5))
+	token, c, err := s.Journals.Claim(t.Context(), "a")
+	must(t, errors.Join(err, s.Journals.Reached(t.Context(), "a", token, c.Reached(), []byte("1")), s.Journals.Keep(t.Context(), "a", token, c.Reached(), []byte("1"))))
+	if damage, err := Inspect(t.Context(), os.DirFS(dir)); err != nil || len(damage) != 1 || damage[0].original != "journals/a.jsonl" {
+		t.Errorf("got %v, %v", damage, err)
+	}
+}
+
+// While a server works, a backup must never take a change in progress for damage.
+func TestABusyServerHasNoDamage(t *testing.T) {
+	dir := t.TempDir()
+	s, err := OpenDir(dir, quiet)
+	must(t, err)
+	defer s.Close()
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		for i := range 100 {
+			name := "b" + strconv.Itoa(i)
+			token, err := s.Journals.Create(t.Context(), name, []byte(`{}`))
+			for at := range journal.Position(3) {
+				_, appended := s.Journals.Append(t.Context(), name, token, at, []byte("1"))
+				err = errors.Join(err, appended, s.Journals.Reached(t.Context(), name, token, at+1, []byte("1")), s.Journals.Keep(t.Context(), name, token, at+1, []byte("1")))
+			}
+			if err := errors.Join(err, s.Journals.Remove(t.Context(), name, token)); err != nil {
+				t.Error(err)
+			}
+		}
+	}()
+	for {
+		if damage, err := Inspect(t.Context(), os.DirFS(dir)); err != nil || len(damage) > 0 {
+			t.Errorf("got %v, %v", damage, err)
+		}
+		select {
+		case <-done:
+			return
+		default:
+		}
+	}
+}
+
 func TestQuarantinedJournalIsSkipped(t *testing.T) {
 	from, to := newStore(t), newStore(t)
 	work(t, from, "1")
 	token, err := from.Journals.Create(t.Context(), "b", []byte(`{}`))
 	must(t, err)
 	must(t, from.Journals.Quarantine(t.Context(), "b", token, "damaged"))
-	wantCopy(t, from, to, Report{Clusters: Counts{Copied: 1, Skipped: 1}})
+	wantCopy(t, from, to, Report{Clusters: Counts{Copied: 1, Skipped: 1}, Damaged: []Damage{{Name: "cluster b", Problem: setAside}}})
 }

@@ -6,6 +6,8 @@
 //	playground.journal.NAME.mark      the latest mark
 //	playground.journal.NAME.keyframe  the latest keyframe
 //
+// A restore moves a damaged log to playground.journal.NAME.damaged.
+//
 // # Fencing
 //
 // Each write of an owner names the last message of the log that the owner knows, and JetStream refuses it if there is a

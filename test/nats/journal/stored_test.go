@@ -75,6 +75,17 @@ func TestDamagedJournals(t *testing.T) {
 		if m, err := stream.GetMsg(t.Context(), 1, natsjs.WithGetMsgSubject("playground.journal."+what+".log")); err != nil || len(m.Data) == 0 {
 			t.Errorf("%s: what was stored is gone: %v", what, err)
 		}
+
+		// A restore can replace it, and the old messages stay.
+		s.no(j.SetAside(t.Context(), what))
+		s.create()
+		s.no(j.SetAside(t.Context(), what))
+		if c, err := j.Read(t.Context(), what); err != nil || len(c.Records) != 0 {
+			t.Errorf("%s: the new journal: %+v, %v", what, c, err)
+		}
+		if m, err := stream.GetMsg(t.Context(), 1, natsjs.WithGetMsgSubject("playground.journal."+what+".damaged")); err != nil || len(m.Data) == 0 {
+			t.Errorf("%s: nothing was set aside: %v", what, err)
+		}
 	}
 }
 

@@ -7,6 +7,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go"
 
 	"raftplayground/test/nats/cluster"
 )
@@ -70,6 +73,34 @@ func (r *replica) openClass(name string) string {
 	return made.ID
 }
 
+// A backup names what is damaged in NATS, and an earlier one repairs it.
+func TestDamageInNATS(t *testing.T) {
+	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
+	before := serveDir(t, dir)
+	before.openClass("first-student")
+	before.stop()
+	url := "nats://" + cluster.StartSingle(t, nil).Address()
+	copyData(t, "import", dir, url, "clusters: 1 copied")
+	runData(t, []string{"backup", "-cluster", url, archive}, "complete")
+
+	conn, err := nats.Connect(url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	journals, _ := filepath.Glob(filepath.Join(dir, "journals", "*.jsonl")) // the pattern is valid
+	name := strings.TrimSuffix(filepath.Base(journals[0]), ".jsonl")
+	if _, err := conn.Request("playground.journal."+name+".log", []byte("noise"), time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	r := background(t, nil, "data", "backup", "-cluster", url, archive)
+	if <-r.done; r.cmd.ProcessState.ExitCode() != 1 || !strings.Contains(r.log.String(), name) || !strings.Contains(r.log.String(), "backup-damaged-1.tar.gz") {
+		t.Errorf("%v: %s", r.cmd.ProcessState, r.log.String())
+	}
+	runData(t, []string{"restore", "-cluster", url, archive}, "Restored: 1 cluster")
+	runData(t, []string{"backup", "-cluster", url, archive}, "complete. Clusters: 1")
+}
+
 // Clusters, links and classes move from a directory into NATS and out again, and their URLs keep working.
 func TestDataRoundTrip(t *testing.T) {
 	dir, backup := t.TempDir(), t.TempDir()
@@ -107,8 +138,8 @@ func TestDataRoundTrip(t *testing.T) {
 	copyData(t, "export", t.TempDir(), url, "clusters: 2 copied", "links:    1 copied", "classes:  2 copied")
 	archive := filepath.Join(t.TempDir(), "backup.tar.gz")
 	runData(t, []string{"backup", "-cluster", url, "-wait", "1m", archive}, "Clusters: 2, links: 1, classes: 2")
-	runData(t, []string{"restore", "-cluster", url, "-wait", "1m", archive}, "links:    0 copied, 1 already")
-	runData(t, []string{"restore", "-data", backup, archive}, "clusters: 2 copied")
+	runData(t, []string{"restore", "-cluster", url, "-wait", "1m", archive}, "Already the same as in the backup", "1 link")
+	runData(t, []string{"restore", "-data", backup, archive}, "Restored: 2 clusters")
 	after := serveDir(t, backup)
 	if got := pages(after); !maps.Equal(got, want) || !strings.Contains(got["run"], "later") {
 		t.Errorf("after the restore: %.300v\nwant %.300v", got, want)

@@ -1,0 +1,151 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"strings"
+
+	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/transfer"
+	"raftplayground/session/journal"
+)
+
+// restore unpacks a whole archive, and only then copies it into a data directory or NATS.
+func restore(ctx context.Context, o dataOptions, stdout, stderr io.Writer) (exit int) {
+	archive := os.Stdin
+	if name := o.rest[0]; name != standardStream {
+		var err error
+		if archive, err = os.Open(name); err != nil {
+			fmt.Fprintf(stderr, "playground: %v; name a file from `playground data backup`\n", err)
+			return exitUnusable
+		}
+		defer archive.Close()
+	}
+	// The summary names all damage. A directory's own log would advise the restore that is running.
+	log, quiet := slog.New(slog.NewTextHandler(stderr, &slog.HandlerOptions{Level: slog.LevelWarn})), slog.New(slog.DiscardHandler)
+	storeLog, unlock := log, func() error { return nil }
+	if o.cluster == "" {
+		defer keepOwner(o.dir, &exit, stderr)()
+		_, missing := os.Stat(o.dir)
+		lock, err := journal.OpenFiles(o.dir, quiet)
+		if err != nil {
+			fmt.Fprintln(stderr, "playground:", explainDirectory(o.dir, err))
+			return exitUnusable
+		}
+		defer lock.Close()
+		storeLog, unlock = quiet, lock.Close
+		if errors.Is(missing, fs.ErrNotExist) {
+			fmt.Fprintf(stdout, "Created the directory %s. If you meant the server's existing one, check -data.\n", o.dir)
+		}
+	}
+
+	// In a container, only the data directory may be writable.
+	unpacked, err := os.MkdirTemp(o.dir, "restoring-")
+	if err != nil {
+		return failed(stderr, fmt.Errorf("%w; with -cluster, set TMPDIR to a writable directory", err))
+	}
+	defer os.RemoveAll(unpacked)
+	var unusable []transfer.Damage
+	if err = transfer.Unpack(ctx, archive, unpacked); err == nil {
+		unusable, err = transfer.DropDamaged(ctx, unpacked)
+	}
+	if err != nil {
+		return failed(stderr, fmt.Errorf("nothing was restored: %w", err))
+	}
+	var repair transfer.Repair
+	if o.cluster == "" {
+		if repair, err = transfer.SetAside(ctx, o.dir, unpacked); err != nil {
+			return copyFailed(stderr, err)
+		}
+	}
+	if err := unlock(); err != nil { // a store indexes its files when it is opened, so it is opened only now
+		return copyFailed(stderr, err)
+	}
+	to, closeStore, code := openStore(ctx, o, &exit, storeLog, stderr)
+	if to == nil {
+		return code
+	}
+	defer closeStore()
+	from, code := openDirectory(unpacked, quiet, stderr)
+	if from == nil {
+		return code
+	}
+	defer from.Close()
+
+	report, err := transfer.Copy(ctx, from, to, log)
+	printRestored(stdout, report)
+	if err != nil && !errors.Is(err, transfer.ErrDamaged) {
+		return copyFailed(stderr, err)
+	}
+	printRepair(stdout, repair)
+	if all := append(unusable, report.Damaged...); len(all) > 0 {
+		printDamage(stderr, "playground: the backup has no usable copy of these, but everything else was restored:", all)
+		fmt.Fprintln(stderr, "To get them back, also restore a backup from before the damage.")
+	}
+	if o.cluster == "" {
+		warnOfDamage(ctx, o, stderr)
+	}
+	if err != nil || len(unusable) > 0 {
+		return exitFailed
+	}
+	return exitOK
+}
+
+// explainDirectory adds advice to an error from opening a data directory.
+func explainDirectory(dir string, err error) error {
+	if target, notLink := os.Readlink(dir); notLink == nil && errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("%w; it is a link to %s, so create that directory first", err, target)
+	}
+	return disk.Explain(dir, err)
+}
+
+func printRestored(w io.Writer, r transfer.Report) {
+	line := func(label string, of func(transfer.Counts) int) (printed bool) {
+		var parts []string
+		for i, c := range []transfer.Counts{r.Clusters, r.Links, r.Classes, r.Records} {
+			if n := of(c); n == 1 {
+				parts = append(parts, "1 "+[]string{"cluster", "link", "class", "record"}[i])
+			} else if n > 1 {
+				parts = append(parts, fmt.Sprint(n, " ", []string{"clusters", "links", "classes", "records"}[i]))
+			}
+		}
+		if len(parts) > 0 {
+			fmt.Fprintf(w, "%s: %s.\n", label, strings.Join(parts, ", "))
+		}
+		return len(parts) > 0
+	}
+	if !line("Restored", func(c transfer.Counts) int { return c.Copied }) {
+		fmt.Fprintln(w, "Nothing was copied from the backup.")
+	}
+	line("Already the same as in the backup", func(c transfer.Counts) int { return c.Same })
+	line("Kept, because the server's version is newer", func(c transfer.Counts) int { return c.Newer })
+	if line("Not restored, because a teacher has deleted the student", func(c transfer.Counts) int { return c.Deleted }) {
+		fmt.Fprintln(w, "To read a deleted student's grades, restore into a new directory, and start a second server on it.")
+	}
+}
+
+func printRepair(w io.Writer, r transfer.Repair) {
+	if len(r.Replaced) > 0 {
+		printDamage(w, "Repaired, although changes made to these after the backup may be lost:", r.Replaced)
+	}
+	if r.Dir != "" {
+		fmt.Fprintln(w, "The damaged files were moved to", r.Dir)
+	}
+}
+
+// warnOfDamage names what a restore has left damaged.
+func warnOfDamage(ctx context.Context, o dataOptions, stderr io.Writer) {
+	left, err := transfer.Inspect(ctx, os.DirFS(o.dir))
+	if err != nil {
+		fmt.Fprintln(stderr, "playground: checking the data directory failed:", err)
+	}
+	if len(left) > 0 {
+		printDamage(stderr, "playground: the data directory still has damage that this backup can't repair:", left)
+		fmt.Fprintln(stderr, "Restore another backup too.", giveUp(o))
+	}
+}
