@@ -60,8 +60,8 @@ func (ad *admission) checkCapacity() error {
 	if err := ad.checkOpen(creating); err != nil {
 		return err
 	}
-	if ad.sessions >= ad.limits.Sessions && (evictionCandidate(ad.registry, "") == nil || ad.watched("") >= ad.limits.Sessions) {
-		return &LimitError{LimitSessions, ad.limits.Sessions, ad.sessionRetry.wait()}
+	if _, err := ad.checkSessions(Shortage{LimitSessions, ad.sessions, ad.limits.Sessions}, "", creating); err != nil {
+		return err
 	}
 	return ad.checkViewerLimit()
 }
@@ -71,7 +71,7 @@ func (ad *admission) checkOpen(c claim) error {
 	switch {
 	case ad.draining:
 		return ErrDraining
-	case c != resuming && ad.overload.overloaded():
+	case c < resuming && ad.overload.overloaded():
 		return &LimitError{LimitBusy, ad.sessions, retryBusy}
 	}
 	return nil
@@ -114,14 +114,15 @@ func (ad *admission) checkSessions(limit Shortage, address string, c claim) (mak
 	if limit.Used < limit.Max {
 		return nil, nil
 	}
-	if idle := evictionCandidate(ad.registry, address); idle != nil {
+	futile := c == creating && limit.Used > limit.Max && ad.watched(address) >= limit.Max
+	if idle := evictionCandidate(ad.registry, address); idle != nil && !futile {
 		return idle.evict, nil
 	}
 	if limit.Used < c.places(limit.Max) {
 		return nil, nil
 	}
-	if visit := c.displaceable(ad.registry, address); visit != nil {
-		return visit.displace, nil
+	if onlooker := c.displaceable(ad.registry, address); onlooker != nil {
+		return onlooker.displace, nil
 	}
 	return nil, &LimitError{limit.Limit, limit.Max, ad.sessionRetry.wait()}
 }
@@ -155,17 +156,17 @@ func (ad *admission) journalLimitError() error {
 	return &LimitError{LimitJournals, ad.limits.Journals, nextExpiry(ad.registry, ad.limits.IdleExpiry, ad.sessionRetry.wait())}
 }
 
-// acquireViewer counts a viewer. The viewers of a visit that it displaces still count until their connections have closed.
+// acquireViewer counts a viewer. An onlooker whom it displaces still counts until their connection has closed.
 func (ad *admission) acquireViewer(c claim) error {
 	ad.mu.Lock()
-	visit, err := ad.roomForViewer(c)
+	onlooker, err := ad.roomForViewer(c)
 	if err == nil {
 		ad.viewers++
 		ad.warn(limitKey{limit: LimitViewers}, ad.viewers, ad.limits.Viewers)
 	}
 	ad.mu.Unlock()
-	if visit != nil {
-		visit.displace()
+	if onlooker != nil {
+		onlooker.displace()
 	}
 	return err
 }
@@ -178,12 +179,12 @@ func (ad *admission) canAddViewer(c claim) error {
 	return err
 }
 
-// roomForViewer returns the visit that a viewer must displace, if any. The caller holds mu.
+// roomForViewer returns the onlooker whom a viewer must displace, if any. The caller holds mu.
 func (ad *admission) roomForViewer(c claim) (*instance, error) {
 	err := ad.checkViewerLimit()
 	if err != nil && ad.viewers == ad.limits.Viewers { // one at a time, or several viewers would take the same place
-		if visit := c.displaceable(ad.registry, ""); visit != nil {
-			return visit, nil
+		if onlooker := c.displaceable(ad.registry, ""); onlooker != nil {
+			return onlooker, nil
 		}
 	}
 	return nil, err

@@ -13,7 +13,7 @@ import (
 //   - Other sessions need its memory (clusterMemory.reclaim).
 //   - Its browser has moved on (Session.Leave).
 //
-// A visit can also lose its slot while it has viewers (instance.displace).
+// An onlooker's session can also lose its slot while it has a viewer (instance.displace).
 //
 // Every case ends in instance.unload. The session's journal stays, so the next request resumes it (see lookup.go).
 // Journals are deleted separately, in persist/eviction.go.
@@ -37,6 +37,8 @@ type activity struct {
 	resuming atomic.Bool
 	viewers  atomic.Int32 // only those that count against the limit
 	stored   atomic.Bool  // the session has a journal, as it does from its first command on
+	hasWork  atomic.Bool
+	onlooker atomic.Bool
 	lastCall atomic.Int64 // Unix time in nanoseconds
 }
 
@@ -46,6 +48,8 @@ func (p *activity) update(a *actor) {
 	p.resuming.Store(a.snapshot != nil)
 	p.viewers.Store(int32(a.viewers.counted))
 	p.stored.Store(a.persistence.stored())
+	p.hasWork.Store(a.hasWork())
+	p.onlooker.Store(a.isOnlooker())
 	p.lastCall.Store(a.lifetime.lastCall.UnixNano())
 }
 

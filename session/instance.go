@@ -46,7 +46,7 @@ func (s *instance) start(a *actor) error {
 	}
 	err := s.own()
 	if err == nil {
-		err = s.manager.memory.admit(s, a, claimOf(a.persistence.stored()))
+		err = s.manager.memory.admit(s, a, a.memoryClaim())
 	}
 	if err == nil {
 		err = s.manager.admission.register(s)

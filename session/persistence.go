@@ -16,6 +16,7 @@ const CodeNotSaved = "notSaved"
 type persistence struct {
 	journal persist.Session // nil while the session is being created
 	lost    error           // why the journal can't be written anymore, which ends the session
+	hasWork bool            // as of the last call of actor.hasWork
 }
 
 // savepoint is the state before a command. The session returns to it if the command can't be stored.

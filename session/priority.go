@@ -6,12 +6,13 @@ import (
 	"raftplayground/session/persist"
 )
 
-// This file decides who comes first at a limit. A stored cluster is somebody's work, so after a restart or a dropped connection, it
-// must get back in even if newcomers were faster:
+// This file decides who comes first at a limit. After a restart or a dropped connection, people must get back to their work even if
+// newcomers were faster:
 //
-//   - It may exceed the limits on memory and on clusters by a margin, and it resumes on an overloaded server, because it is paused.
-//   - Beyond the margin for clusters, it takes the place of a visit, which loses nothing (see visit.go). So does its first viewer at
-//     the limit on viewers, which has no margin because it follows from the open file limit.
+//   - A stored cluster may exceed the limits on memory and on clusters by a margin. It also resumes on an overloaded server, because
+//     it is paused.
+//   - Beyond the margin for clusters, one with work takes the place of an onlooker: a visitor who has only played and paused. So does
+//     its first viewer at the limit on viewers, which has no margin because it follows from the open file limit.
 
 // A claim is a reason for a cluster to take more of a limit.
 type claim int
@@ -19,26 +20,27 @@ type claim int
 const (
 	creating claim = iota + 1
 	growing
-	resuming // a stored cluster
+	resuming  // a stored cluster
+	returning // resuming, and the cluster has work: an action or a lesson
 )
 
 // resumingSixteenths is how much of a limit may be in use when a stored cluster resumes.
 const resumingSixteenths = 20
 
-// claimOf returns the claim of a cluster that is being loaded.
-func claimOf(stored bool) claim {
-	if stored {
+// memoryClaim returns the claim on memory of a cluster that is being loaded.
+func (a *actor) memoryClaim() claim {
+	if a.persistence.stored() {
 		return resuming
 	}
 	return creating
 }
 
-// places returns how many clusters a limit allows for this claim.
-func (c claim) places(limit int) int {
-	if c == resuming {
-		return max(limit, (limit*resumingSixteenths+15)/16) // a huge limit overflows
+// viewerClaim returns the claim of the session's next viewer.
+func (s *instance) viewerClaim() claim {
+	if s.activity.hasWork.Load() && !s.activity.watched.Load() {
+		return returning
 	}
-	return limit
+	return creating
 }
 
 // admitReturn reserves a slot for a session that isn't in memory. It only asks the store once a newcomer would be refused.
@@ -47,44 +49,61 @@ func (m *Manager) admitReturn(name, address string) error {
 	if _, limited := err.(*LimitError); !limited || m.loads.AcquireWithin(context.Background(), retryBusy) != nil {
 		return err
 	}
-	stored := persist.Has(m.store, name)
+	stored, hasWork := persist.Peek(m.store, name)
 	m.loads.Release()
-	if !stored {
-		return err
+	switch {
+	case hasWork:
+		return m.admission.acquireSession(address, returning)
+	case stored:
+		return m.admission.acquireSession(address, resuming)
 	}
-	return m.admission.acquireSession(address, resuming)
+	return err
 }
 
-// viewerClaim returns the claim of the session's next viewer.
-func (s *instance) viewerClaim() claim {
-	return claimOf(s.activity.stored.Load() && !s.activity.watched.Load())
+// places returns how many clusters a limit allows for this claim.
+func (c claim) places(limit int) int {
+	if c >= resuming {
+		return max(limit, (limit*resumingSixteenths+15)/16) // a huge limit overflows
+	}
+	return limit
 }
 
-// displaceable returns the session that a claim can evict although it has viewers: the latest visit of an address or, if address
+// isOnlooker reports whether the session has one viewer, and neither work nor a class.
+func (a *actor) isOnlooker() bool {
+	return a.viewers.counted == 1 && !a.hasWork() && a.callbacks.Goal == nil && a.callbacks.Played == nil
+}
+
+func (a *actor) hasWork() bool {
+	if a.snapshot == nil { // otherwise the replay is using the journal
+		a.persistence.hasWork = persist.HasWork(a.persistence.journal)
+	}
+	return a.persistence.hasWork
+}
+
+// displaceable returns the session that a claim can evict although it has a viewer: the latest onlooker of an address or, if address
 // is empty, of anyone. It returns nil if there is none.
 func (c claim) displaceable(sessions *registry, address string) (latest *instance) {
-	if c != resuming {
+	if c != returning {
 		return nil
 	}
 	for s := range sessions.all {
-		if s.activity.watched.Load() && !s.activity.stored.Load() && (address == "" || s.address == address) &&
-			(latest == nil || s.began.After(latest.began)) {
+		if s.activity.onlooker.Load() && (address == "" || s.address == address) && (latest == nil || s.began.After(latest.began)) {
 			latest = s
 		}
 	}
 	return latest
 }
 
-// displace ends a visit, unless it has been stored in the meantime. Its page keeps reconnecting, as a newcomer.
+// displace suspends an onlooker's session, unless they have started work in the meantime. Their page keeps reconnecting.
 func (s *instance) displace() {
-	stored := false
+	stays := false
 	_ = s.peek(s.manager.ctx, func(a *actor) error { // it may have ended already
-		if stored = a.persistence.stored(); !stored {
+		if stays = !a.isOnlooker(); !stays {
 			a.lifetime.end()
 		}
 		return nil
 	})
-	if !stored {
+	if !stays {
 		s.unregister()
 	}
 }

@@ -44,9 +44,13 @@ func TestPeopleWithWorkComeBeforeNewcomers(t *testing.T) {
 				comeBack := func(t *testing.T, m *Manager) {
 					var visitors []string
 					for i := range most { // newcomers take every place, and a quarter of them start work
-						sub, err := arrive(t, m, Request{Visit: i >= most/4 || limit == LimitViewers})
+						sub, err := arrive(t, m, Request{Visit: true})
 						if err != nil {
 							t.Fatal(err)
+						}
+						mustDo(t, sub.session, `{"do":"pause"}`) // as the start page does
+						if i >= most-most/4 && limit != LimitViewers {
+							mustDo(t, sub.session, `{"do":"crash","server":"S1"}`)
 						}
 						visitors = append(visitors, sub.session.ID())
 						time.Sleep(time.Millisecond)
@@ -62,7 +66,7 @@ func TestPeopleWithWorkComeBeforeNewcomers(t *testing.T) {
 					}
 					_, err := arrive(t, m, Request{Visit: true})
 					wantLimit(t, err, limit)
-					s, err := m.FindFrom(campus, visitors[most-1]) // a displaced page reconnects
+					s, err := m.FindFrom(campus, visitors[most/2]) // a displaced page reconnects
 					if err == nil {
 						_, err = page(t, s)
 					}

@@ -32,7 +32,7 @@ func (m *Manager) load(name string) (*actor, error) {
 		return nil, err
 	}
 	a := newActor(m)
-	a.persistence.journal = journal
+	a.persistence.journal, a.persistence.hasWork = journal, persist.HasWork(journal)
 	if snapshot != nil {
 		a.snapshot = snapshot
 		a.clock.autoplay, a.clock.pace.on = snapshot.Fresh, snapshot.Pace

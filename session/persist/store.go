@@ -149,14 +149,21 @@ func (s *store) Resume(name string) (Session, *Snapshot, error) {
 	return nil, nil, err
 }
 
-// Has reports whether a store from this package has a usable session with this name. It doesn't affect the session's owner.
-func Has(in Store, name string) bool {
+// Peek reports whether a store from this package has a usable session with this name, and whether that has records. It doesn't
+// affect the session's owner.
+func Peek(in Store, name string) (stored, hasWork bool) {
 	s, ok := in.(*store)
-	if ok {
-		_, err := s.journals.Read(s.ctx, name)
-		ok = err == nil
+	if !ok {
+		return false, false
 	}
-	return ok
+	c, err := s.journals.Read(s.ctx, name)
+	return err == nil, c.Reached() > 0
+}
+
+// HasWork reports whether a session from this package has records. Playing, pausing and rewinding add none.
+func HasWork(s Session) bool {
+	k, ok := s.(*session)
+	return ok && k.at > 0
 }
 
 // use marks a journal as used by a live session. If the journal is being removed, use waits until it is gone.
