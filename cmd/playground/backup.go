@@ -50,7 +50,7 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 	})
 	if len(damage) > 0 {
 		printDamage(stderr, "playground: some data is damaged:", damage)
-		fmt.Fprintln(stderr, "To repair it, run `playground data restore` with a backup from before the damage.", giveUp(o))
+		fmt.Fprintln(stderr, "To repair it, run `playground data restore` with a backup from before the damage.\n"+giveUp(o))
 	} else if errors.Is(err, transfer.ErrEmpty) {
 		err = fmt.Errorf("%w, so the backup would be empty; use the same -data or -cluster as the server", err)
 	}
@@ -123,7 +123,8 @@ func giveUp(o dataOptions) string {
 	if o.cluster != "" {
 		return "If no backup has it, purge it from NATS, as docs/operating/scaling.md describes."
 	}
-	return "If no backup has a file, stop the server and delete the file. If a student's record is missing, their teacher can use \"Replace a lost link\"."
+	return "If no backup has it, stop the server and delete the files, for an assignment also its students'. " +
+		`For a student's record, the teacher uses "Replace a lost link" instead.`
 }
 
 // logDamage names the damage in a server's data directory without waiting for a visitor to run into it.

@@ -128,8 +128,8 @@ func TestADamagedBackupRestoresTheRestAndAnEarlierOneCompletesIt(t *testing.T) {
 		{dir, good, exitOK, "Restored: 1 cluster, 1 link, 1 class, 1 record.", ""},
 	} {
 		got := playground(t, nil, "data", "restore", "-data", step.dir, step.archive)
-		if got.want(t, step.code, step.stderr); !strings.Contains(got.stdout, step.stdout) {
-			t.Errorf("got %q, want %q", got.stdout, step.stdout)
+		if got.want(t, step.code, step.stderr); !strings.Contains(got.stdout, step.stdout) || strings.Contains(got.stderr, "quarantined") {
+			t.Errorf("got %+v, want %q", got, step.stdout)
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -190,9 +189,9 @@ func findMissing(ctx context.Context, dir fs.FS) (map[string]Damage, error) {
 		return nil, err
 	}
 	store, missing := records.ReadOnly(sub), map[string]Damage{}
-	require := func(key, referrer string) {
+	require := func(key, problem string) {
 		if name := path.Join(RecordsDir, records.FileName(key)); !exists(dir, name) {
-			missing[name] = Damage{Name: name, Problem: fmt.Sprintf("is missing, although %s refers to it", records.FileName(referrer)), original: name}
+			missing[name] = Damage{Name: name, Problem: problem, original: name}
 		}
 	}
 	keys, err := store.Keys(ctx, "")
@@ -202,12 +201,12 @@ func findMissing(ctx context.Context, dir fs.FS) (map[string]Damage, error) {
 			members, _ := assignment.Memberships(ctx, store, id)
 			for student, membership := range members {
 				if membership == learner.Listed {
-					require("learner."+string(student), key)
+					require("learner."+string(student), "is missing, although "+records.FileName(key)+" lists the student")
 				}
 			}
 		} else if id, ok := learner.IDOf(key); ok {
 			if work, err := learners.Get(ctx, id); err == nil && work.Group != "" {
-				require("assignment."+work.Group, key)
+				require("assignment."+work.Group, "is missing, although its students' files contain "+work.Group)
 			}
 		}
 		if ctx.Err() != nil {

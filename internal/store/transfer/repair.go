@@ -24,7 +24,10 @@ func DropDamaged(ctx context.Context, unpacked string) (dropped []Damage, err er
 	for _, d := range all {
 		if d.corrupt {
 			dropped = append(dropped, d)
-			err = errors.Join(err, disk.Remove(filepath.Join(unpacked, d.original)))
+			files, _ := fs.Glob(os.DirFS(unpacked), d.Name) // no server writes a name that is an invalid pattern
+			for _, name := range files {
+				err = errors.Join(err, disk.Remove(filepath.Join(unpacked, name)))
+			}
 		}
 	}
 	return dropped, err
