@@ -221,6 +221,7 @@ type LogLine struct {
 type account struct {
 	Outcome  string
 	Headline Statement
+	Opening  []Statement
 	Finding  *struct {
 		Statement
 		Group string
@@ -296,15 +297,16 @@ func (a *account) describe() *Report {
 		a.Headline.Message += " " + a.Next.Message
 	}
 	var headline []string
+	for _, fact := range a.Opening {
+		fact.describe("ending", names)
+		headline = append(headline, fact.Message)
+	}
 	for k, cluster := range a.Clusters {
 		a.Clusters[k].names = names
 		for i := range cluster.Ending {
 			fact := &cluster.Ending[i]
 			fact.describe("ending", names)
 			fact.Advice = fact.advice("check", names)
-			if a.Headline.Code != "twoLeaders" {
-				headline = append(headline, fact.Message)
-			}
 		}
 		for i := range cluster.Limits {
 			cluster.Limits[i].describe("limit", names)

@@ -52,7 +52,16 @@ export type Certainty = "logged" | "inferred" | "open";
 export type Example = Phrase<string> & { readonly path: string };
 
 export type Ending =
-  "alarm" | "leader" | "noLeader" | "forced" | "crashed" | "silent" | "stopped" | "unreachable" | "removed";
+  | "alarm"
+  | "leader"
+  | "lastLeader"
+  | "noLeader"
+  | "forced"
+  | "crashed"
+  | "silent"
+  | "stopped"
+  | "unreachable"
+  | "removed";
 
 export type Warning =
   | "alarm"
@@ -204,6 +213,8 @@ export type Alias = Phrase<"only" | "some" | "file" | "section" | "line"> & { re
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
   readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
+  /** The statements about the end of the logs that open the report. */
+  readonly opening: readonly Phrase<Ending>[];
   /** It replaces the headline, or follows the count of several leader changes. */
   readonly finding: MainFinding | null;
   /** Which log to fetch, if these don't settle the cause. */

@@ -25,7 +25,7 @@ const endings: Readonly<Record<string, readonly [headline: string, lastChange: s
     "The logs end with m2 as the leader. m2 was restarted with --force-new-cluster, which removes the other members. m1 and m3 went silent.",
     "m3>m2 8 down",
   ],
-  "etcd-failed-transfer": ["The logs end with m3 as the leader. m1 was shut down.", "m1>m3 3 shutdown"],
+  "etcd-failed-transfer": ["The logs end with m3 as the leader.", "m1>m3 3 shutdown"],
   "etcd-alarm": [
     "A NOSPACE alarm was raised, and the logs don't show it being cleared. The logs end with m3 as the leader.",
     "?>m3 2 startup",
@@ -67,9 +67,60 @@ test("Consul's and Vault's logs, cut off during a failure, end in that failure",
   assert.doesNotMatch(headline(until("vault-text", "02:47:41")) ?? "", /as the leader/);
 });
 
+test("logs that were filtered to warnings say nothing about how they end", () => {
+  const isWarning = (line: string): boolean => /"(?:warn|error)"|\b(?:WARN|ERROR)| [WE] \| /.test(line);
+  for (const name of ["etcd-text", "etcd-json", "consul-text", "vault-text"]) {
+    assert.deepEqual(codes(...sample(name).map((log) => log.split("\n").filter(isWarning).join("\n"))), [], name);
+  }
+});
+
+test("a server that logged just before the logs were cut isn't silent", () => {
+  assert.doesNotMatch(headline(until("etcd-json", "02:46:34")) ?? "silent", /silent/);
+});
+
+test("logs that were cut at different times name the last leader, with its time", () => {
+  const heads = sample("etcd-text").map((log) => log.split("\n").slice(0, 30).join("\n"));
+  assert.match(
+    headline(read(...heads)) ?? "",
+    /^The last leader that the logs name is infra3, at 2026-12-26 02:46:0\d\./,
+  );
+  assert.ok(!codes(...heads).includes("silent"));
+});
+
+test("a follower that has lost its connection to the leader doesn't vouch for it", () => {
+  assert.deepEqual(codes(sample("etcd-forced")[0] ?? ""), ["lastLeader", "unreachable"]);
+});
+
+test("later lines about a missing leader withdraw an earlier leader", () => {
+  const log = (...lines: string[]): string => lines.map((line) => `2024-03-05T10:${line}\n`).join("");
+  const elected = (time: string): string => `${time}.100Z [INFO]  agent.server: New leader elected: payload=disco-1`;
+  const retry = "11:29.570Z [WARN]  agent.server.raft: Election timeout reached, restarting election";
+  const error = '11:37.785Z [ERROR] agent: Coordinate update error: error="No cluster leader"';
+  assert.deepEqual(codes(log(elected("00:01"), retry)), ["noLeader"]);
+  assert.deepEqual(codes(log(elected("00:01"), error)), ["noLeader"]);
+  assert.deepEqual(codes(log(elected("00:01"), error, "30:00.000Z [INFO]  agent: Synced node info")), ["lastLeader"]);
+  assert.deepEqual(codes(log(retry, error, elected("11:40"))), ["leader"]);
+  assert.deepEqual(codes(log(retry, elected("11:37"), error)), ["leader"]);
+});
+
+test("a stop that is the main finding is listed with the ending, but opens the report only once", () => {
+  assert.deepEqual(codes(...sample("etcd-failed-transfer")), ["leader", "stopped"]);
+  assert.equal(read(...sample("etcd-failed-transfer"))?.finding?.code, "shutdown");
+});
+
+test("a member's own removal leads the report", () => {
+  const lines = [
+    "2026-01-01 10:00:00.000 E | rafthttp: failed to dial b2 on stream Message (net/http: request canceled)",
+    "2026-01-01 10:00:01.000 E | etcdserver: the member has been permanently removed from the cluster",
+  ];
+  assert.match(headline(read(`${lines.join("\n")}\n`)) ?? "", /^This server logged: “.*permanently removed/);
+});
+
 /** timed writes an etcd log. Each line starts with its second. */
 const timed = (...lines: string[]): string =>
-  lines.map((line) => `2026-01-01 10:00:${line.replace(" ", ".000 W | ")}\n`).join("");
+  lines
+    .map((line) => `2026-01-01 10:00:${line.replace(" ", line.includes("failed") ? ".000 W | " : ".000 I | ")}\n`)
+    .join("");
 const leads = (...lines: string[]): string =>
   timed("00 newRaft a1 [peers: [a1,b2,c3], term: 1, commit: 0]", "01 a1 became leader at term 2", ...lines);
 const follows = (id: string, ...lines: string[]): string =>
@@ -87,7 +138,7 @@ test("a server that reconnects isn't silent, although a health check still repor
   const probe = (second: number): string => `${second} health check for peer b2 could not connect: connection refused`;
   const back = [probe(10), "12 peer b2 became active"];
   assert.deepEqual(codes(leads(...back, probe(15)), follows("b2")), ["leader"]);
-  assert.deepEqual(codes(leads(...back, probe(25)), follows("b2")), ["leader", "silent"]);
+  assert.deepEqual(codes(leads(...back, probe(25), probe(30)), follows("b2")), ["leader", "silent"]);
 });
 
 test("a quiet follower isn't silent if only a server that is cut off can't reach it", () => {

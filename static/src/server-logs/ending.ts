@@ -1,37 +1,34 @@
 // How things stand when the logs end: who leads, who is gone, and which alarms are still raised.
 
-import type { Ending, Phrase } from "./account";
+import type { Absence, Traces } from "./absences";
+import { absencesOf, isReply, tracesOf } from "./absences";
+import type { Account, Ending, Phrase } from "./account";
 import type { Election } from "./elections";
 import { textOf } from "./entry";
 import type { Entry, Server } from "./fact";
 import { groupBy } from "./health";
-import { is, isCampaign, isExit, lookback, margin, namesLeader } from "./scene";
+import { margin } from "./scene";
+import { clockText } from "./time";
+import type { View, Views } from "./views";
+import { isOver, viewsOf } from "./views";
 
 export type Statement = Phrase<Ending> & { readonly evidence: readonly Entry[] };
 
-type Absence = {
-  readonly code: "stopped" | "crashed" | "removed" | "silent" | "unreachable";
-  readonly evidence: readonly Entry[];
-};
+/** Starts, elections and reconnections are logged below the level of warnings. */
+function isFiltered({ entries }: Server): boolean {
+  const isLesser = ({ fact, parsed: { level } }: Entry): boolean =>
+    level === "" ? fact !== undefined && fact.kind !== "crash" : !/^(?:warn|err|fatal|panic|crit)/.test(level);
+  return entries.length > 0 && !entries.some(isLesser);
+}
 
-/** A server repeats its complaint about a dead peer every few seconds. If it goes on this long without, that is over. */
-const patience = 60_000;
-
-/** These lines need a message from their peer. */
-const isReply = is(
-  "vote",
-  "voteReceived",
-  "granted",
-  "denied",
-  "higherTerm",
-  "hasLeader",
-  "staleLog",
-  "alreadyVoted",
-  "rival",
-  "timeoutNow",
-);
-const isLoss = is("lostLeader", "timeout");
-const isContact = (entry: Entry): boolean => entry.fact?.connected === true || isReply(entry) || namesLeader(entry);
+/** A log was cut short if the others show its server taking part in an election after its last line. */
+function cutShort(facts: readonly Entry[], last: Election | undefined): Server[] {
+  const signs = facts.filter(isReply).map(({ peer, time }) => ({ server: peer, time }));
+  if (last?.earlier === false) signs.push({ server: last.leader, time: last.entry.time });
+  return signs.flatMap(({ server, time }) =>
+    server && time > (server.entries.at(-1)?.time ?? Infinity) + margin ? server : [],
+  );
+}
 
 /** `ownerless` has the lines that belong to no server. `silent` lists the servers that vanished without a word. */
 export function endingOf(
@@ -40,11 +37,17 @@ export function endingOf(
   servers: readonly Server[],
   last: Election | undefined,
 ): { statements: Statement[]; silent: readonly Server[] } {
-  const facts = entries.filter(({ fact }) => fact !== undefined && fact.kind !== "traffic");
-  const views = viewsOf(facts);
-  const absences = absencesOf(facts, servers, views, last?.leader);
+  // A filtered log shows trouble but never its end, so only what can't be undone counts.
+  const filtered = new Set<Server | undefined>(servers.filter(isFiltered));
+  const telling = entries.filter(({ server, fact }) => !filtered.has(server) || fact?.kind === "removed");
+  const facts = telling.filter(({ fact }) => fact !== undefined && fact.kind !== "traffic");
+  const partial = new Set([...servers.filter((one) => filtered.has(one)), ...cutShort(facts, last)]);
+  const views = viewsOf(telling);
+  const traces = tracesOf(facts, views);
+  const absences = absencesOf(traces, servers, views, last?.leader, partial);
   const serversWith = (code: Absence["code"]): Server[] => servers.filter((one) => absences.get(one)?.code === code);
-  const statements = [...alarmsOf(entries.concat(ownerless)), ...leadershipOf(last, views, absences)];
+  const statements = alarmsOf(entries.concat(ownerless));
+  if (views.size > 0) statements.push(...leadershipOf(last, views, traces, absences));
   const forced = facts.filter(({ fact }) => fact?.forced).at(-1);
   if (forced !== undefined) {
     statements.push({ code: "forced", fields: { server: forced.server?.name ?? "" }, evidence: [forced] });
@@ -80,118 +83,63 @@ function alarmsOf(entries: readonly Entry[]): Statement[] {
   return [...raised].map(([alarm, entry]) => ({ code: "alarm", fields: { alarm }, evidence: [entry] }));
 }
 
-/** View is the leader that a server knows of, null if it has none or undefined if it doesn't say, and the line that says so. */
-type View = { readonly leader: Server | null | undefined; readonly entry: Entry };
-
-function viewsOf(facts: readonly Entry[]): Map<Server, View> {
-  const views = new Map<Server, View>();
-  for (const entry of facts) {
-    const { server, fact, peer, family } = entry;
-    if (server === undefined || fact === undefined || fact.kind === "context") continue;
-    const before = views.get(server);
-    const leads = before?.leader === server;
-    const see = (leader: View["leader"]): unknown => views.set(server, { leader, entry });
-    if (fact.role === "leader") see(server);
-    // Consul's news of a leader comes by gossip, and can be older than what the server's own Raft has logged.
-    else if (fact.kind === "leader" && family === "hashicorp" && (leads || peer === server)) continue;
-    else if (namesLeader(entry) && (peer !== server || family === "etcd")) see(peer ?? null);
-    else if (entry.leader !== undefined) see(entry.leader);
-    else if (isCampaign(entry) || isLoss(entry) || fact.kind === "quorumLost" || (leads && isExit(entry))) see(null);
-    // Only etcd logs it when a follower finds a leader.
-    else if (family !== "etcd" && fact.role === "follower" && before && isCampaign(before.entry)) see(undefined);
-    else if (fact.kind === "start" && before?.leader) see(undefined);
-  }
-  return views;
-}
-
+/** leadershipOf says who leads or that nobody does, if the logs show that. Otherwise it names the last leader. */
 function leadershipOf(
   last: Election | undefined,
-  views: ReadonlyMap<Server, View>,
+  views: Views,
+  { failures }: Traces,
   absences: ReadonlyMap<Server, Absence>,
 ): Statement[] {
   const all = [...views].sort(([, a], [, b]) => a.entry.index - b.entry.index);
   const current = all.filter(([, { entry }]) => entry.index >= (last?.entry.index ?? 0));
   const leader = last?.leader ?? current.filter(([, view]) => view.leader).at(-1)?.[1].leader;
-  const doubts = current.filter(([, view]) => view.leader === null);
+  const doubts = current.filter(([, view]) => view.leader === null).map(([, { entry }]) => entry);
+  const noLeader: Statement[] = [{ code: "noLeader", fields: {}, evidence: doubts }];
+  const isLeaderless = doubts.some((entry) => !isOver(entry));
+  if (!leader) return isLeaderless ? noLeader : [];
+
   const own = current.find(([server]) => server === leader)?.[1];
-  const followers = current.filter(([, view]) => view.leader && view.leader === leader);
-  const witness = followers.find(([server]) => doubts.length === 0 || !absences.has(server))?.[1];
-  const absence = leader ? absences.get(leader) : undefined;
-  // A leader that only some servers can't reach is still the leader.
-  const isGone =
-    absence !== undefined && (absence.code !== "unreachable" || (own === undefined && witness === undefined));
-  const proof = isGone ? undefined : (own ?? witness);
-  if (leader && proof?.leader === leader) {
+  const absence = absences.get(leader)?.code;
+  const supporters = current.filter(
+    ([server, view]) => view.leader === leader && (server === leader || doubts.length === 0 || !absences.has(server)),
+  );
+  const isOut = (absence !== undefined && absence !== "unreachable") || (own?.leader === null && !isOver(own.entry));
+  if (isOut || (supporters.length === 0 && isLeaderless)) return noLeader;
+
+  // A leader that only some servers miss is still the leader, if it misses them too or the others log on undisturbed.
+  const complaints = [...doubts, ...(failures.get(leader) ?? [])].filter((entry) => !isOver(entry));
+  const content = supporters.filter(([server]) => !complaints.some((entry) => entry.server === server));
+  const isLocal = ({ server, time }: Entry): boolean =>
+    (server !== undefined && failures.get(server)?.some((line) => line.server === leader) === true) ||
+    content.some(([{ entries }]) => (entries.at(-1)?.time ?? 0) > time);
+  const proof: View | undefined = own ?? content[0]?.[1];
+  if (proof?.leader === leader && complaints.every(isLocal)) {
     return [{ code: "leader", fields: { server: leader.name }, evidence: [proof.entry] }];
   }
-  if (doubts.length === 0 && !isGone) return [];
-  return [{ code: "noLeader", fields: {}, evidence: doubts.map(([, { entry }]) => entry) }];
+  const named = supporters.at(-1)?.[1].entry ?? last?.entry;
+  if (named?.stamp === undefined || (own !== undefined && own.leader !== leader)) return [];
+  return [{ code: "lastLeader", fields: { server: leader.name, time: clockText(named.stamp) }, evidence: [named] }];
 }
 
-/** absencesOf finds the servers that left, or that others lost touch with, and that the logs don't show coming back. */
-function absencesOf(
-  facts: readonly Entry[],
-  servers: readonly Server[],
-  views: ReadonlyMap<Server, View>,
-  leader: Server | undefined,
-): Map<Server, Absence> {
-  const absences = new Map<Server, Absence>();
-  const failures = new Map<Server, Entry[]>();
-  const contacts = new Map<Server, Entry>();
-  const forced = new Set<Server>();
-  for (const entry of facts) {
-    const { server, peer, fact, time } = entry;
-    if (server === undefined || fact === undefined) continue;
-    const state = absences.get(server)?.code;
-    if (fact.kind === "start") {
-      if (state !== "removed") absences.delete(server);
-      failures.delete(server);
-      contacts.set(server, entry);
-      if (fact.forced) forced.add(server);
-    } else if (fact.kind === "shutdown" || fact.kind === "crash") {
-      const code = fact.kind === "crash" ? "crashed" : "stopped";
-      if (state === undefined) absences.set(server, { code, evidence: [entry] });
-    } else if (fact.kind === "removed") {
-      // A forced restart removes everyone else, whatever became of them.
-      const gone = peer ?? server;
-      if (!forced.has(server) && absences.get(gone)?.code !== "removed")
-        absences.set(gone, { code: "removed", evidence: [entry] });
-    } else if (fact.role === "leader" && state === "removed") {
-      absences.delete(server);
-    } else if (peer === undefined || peer === server) {
-    } else if (isContact(entry)) {
-      for (const one of [server, peer]) failures.delete(one);
-      if (fact.connected) contacts.set(peer, entry);
-    } else if (state === undefined) {
-      // A server that is stopping closes its own connections. A health check reports the last probe, which can be old.
-      const isStale = fact.probe === true && time < (contacts.get(peer)?.time ?? -Infinity) + lookback / 2;
-      const isDeserted = isLoss(entry) && views.get(peer)?.leader === peer;
-      if (((fact.kind === "unreachable" && !isStale) || isDeserted) && !failures.get(peer)?.push(entry)) {
-        failures.set(peer, [entry]);
-      }
-    }
-  }
-  for (const server of servers) {
-    const [lines = [], end] = [failures.get(server), server.entries.at(-1)];
-    const absence = absences.get(server);
-    // etcd logs old removals again at each start, so one counts only if the logs know that server otherwise.
-    const isKnown = end !== undefined || lines.length > 0 || server === leader;
-    if (absence?.code === "removed" && !isKnown) absences.delete(server);
-    const [first, latest] = [lines[0], lines.at(-1)];
-    if (absence !== undefined || first === undefined || latest === undefined) continue;
-    const stillLeads = views.get(server)?.leader === server;
-    const isQuiet = end !== undefined && end.time < latest.time;
-    const isOver = (latest.server?.entries.at(-1)?.time ?? 0) > latest.time + patience;
-    if (isOver && !(isQuiet && stillLeads && server !== leader)) continue;
-    // A follower has nothing to log, so it has only vanished if its leader, too, can't reach it.
-    const isLed = leader !== undefined && leader !== server && views.get(leader)?.leader === leader;
-    const isDisputed = isLed && !failures.has(leader) && !lines.some((line) => line.server === leader);
-    const isFirm = lines.some((line) => line.fact?.failure !== undefined || isLoss(line));
-    if (isQuiet && isFirm && !isDisputed && (end.time < first.time + margin || latest.time > end.time + 3 * margin)) {
-      absences.set(server, { code: "silent", evidence: [end, latest] });
-    } else if (latest.fact?.kind === "unreachable" && latest.time > (end?.time ?? 0) - lookback) {
-      absences.set(server, { code: "unreachable", evidence: [latest] });
-    }
-  }
-  return absences;
+/** The main findings that already say how their server left. */
+const exitsIn: Readonly<Record<string, Ending>> = {
+  "cause.shutdown": "stopped",
+  "cause.shutdownTransfer": "stopped",
+  "cause.crash": "crashed",
+  "warning.crash": "crashed",
+  "cause.removed": "removed",
+};
+
+/** openingOf returns the statements that come before the main finding, without any that the finding repeats. */
+export function openingOf({
+  outcome,
+  finding,
+  clusters,
+}: Pick<Account, "outcome" | "finding" | "clusters">): Account["opening"] {
+  const repeats = ({ code, fields }: Phrase<Ending>): boolean =>
+    finding !== null &&
+    exitsIn[`${finding.group}.${finding.code}`] === code &&
+    String(fields["servers"]) === (finding.fields["from"] ?? finding.fields["server"]);
+  const all = outcome === "failed" ? [] : clusters.flatMap(({ ending }) => ending);
+  return all.filter((one) => !repeats(one)).map(({ code, fields }) => ({ code, fields }));
 }

@@ -9,7 +9,7 @@ import { clustersOf } from "./clusters";
 import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, rivalsOf } from "./elections";
-import { endingOf } from "./ending";
+import { endingOf, openingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
@@ -81,6 +81,7 @@ export class Importer {
     return {
       outcome,
       headline,
+      opening: openingOf({ outcome, finding, clusters }),
       finding,
       next,
       aliases,

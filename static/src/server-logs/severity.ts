@@ -8,7 +8,8 @@ export const trouble =
   /\b(?:fail|error|warn|mismatch|ignored|refus|reject|denied|cannot|could not|unable|invalid|expired|exceed|corrupt|no space|timed out)/i;
 
 /** These faults don't go away by themselves. */
-const lasting = /space exceeded|no space|nospace|corrupt|mismatch|x509|bad certificate|permission denied/i;
+const lasting =
+  /space exceeded|no space|nospace|corrupt|mismatch|x509|bad certificate|permission denied|permanently removed/i;
 
 export const severities = { warning: 0, lasting: 2, error: 3, fatal: 6 } as const;
 

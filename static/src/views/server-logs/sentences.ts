@@ -16,10 +16,7 @@ export type Sentences = {
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export function sentencesOf(
-  { aliases, headline, finding, outcome, clusters }: Account,
-  { first, t }: Translator,
-): Sentences {
+export function sentencesOf({ aliases, headline, finding, opening }: Account, { first, t }: Translator): Sentences {
   const words = new Map<unknown, string>(
     aliases.map(({ label, code, fields }) => [label, first([`ui.trace.logs.alias.${code}`], fields) ?? label]),
   );
@@ -48,7 +45,7 @@ export function sentencesOf(
       : say(`ui.trace.logs.${finding.group}.${finding.code}`, finding.fields);
   const n = Number(headline.fields["n"]);
   const history = finding !== null && n > 1 ? t("ui.trace.logs.headline.including", { n, text }) : text;
-  const ending = (outcome === "failed" ? [] : clusters.flatMap((cluster) => cluster.ending))
+  const ending = opening
     .map(({ code, fields }) => say(`ui.trace.logs.ending.${code}`, fields))
     .join(" ")
     .replace(/。 /g, "。");
