@@ -1,9 +1,11 @@
 package why_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
 	"raftplayground/web/i18n"
@@ -31,7 +33,7 @@ func TestRecordIsComplete(t *testing.T) {
 			500 "transfer","to":"S2"
 			1000 "transfer","to":"S3"
 			1500 "transfer","to":"S4"
-			2000 "crash","server":"S4"`, changes, []string{"In 3 cases (S1, S2 and S3), the leader stepped down", "In one case (S4), the leader crashed."}},
+			2000 "crash","server":"S4"`, changes, []string{"S1, S2 and S3 stepped down", "S4 crashed while leading."}},
 		"three kinds of outage": {5, `
 			1000 "crash","server":"S2"
 			1100 "freeze","server":"S3"
@@ -46,6 +48,64 @@ func TestRecordIsComplete(t *testing.T) {
 				short := i18n.For(i18n.English).Summary(&a)
 				if strings.Contains(short.Lead+short.Rule, "added") || strings.Contains(short.Tested, "cause") || (a.Replay != nil) != (short.Tested != "") {
 					t.Errorf("seed %d: %+v", seed, short)
+				}
+			}
+		})
+	}
+}
+
+func TestShortAnswerStatesWhatBearsOnTheQuestionOnce(t *testing.T) {
+	leader, change := why.Query{Question: why.Leader}, why.Query{Question: why.Change}
+	for name, c := range map[string]struct {
+		servers    int
+		script     string
+		untilMs    raft.Micros
+		query      why.Query
+		once, none string // regular expressions
+	}{
+		"a removed server disrupts": {5, `
+			1000 "removeServer","server":"S2"`, 3000, change, "S2 was removed", ""},
+		"a removed server comes back": {3, `
+			1000 "crash","server":"S1"
+			1800 "removeServer","server":"S1"
+			2500 "restart","server":"S1"`, 6000, why.Query{Question: why.Changes}, "S1 was removed", `S1 was down\.|In \d+ cases`},
+		"a failed transfer holds up a write": {5, `
+			1000 "crash","server":"S5"
+			1100 "transfer","to":"S5"
+			1110 "write","key":"x","value":"1","to":"S1"`, 3000, why.Query{Question: why.Slow, Operation: 1}, "transfer to S5", ""},
+		"another follower is cut off": {5, `
+			1000 "crash","server":"S2"
+			1100 "partition","groups":[["S4"]]
+			1200 "write","key":"x","value":"1","to":"S1"`, 2000, why.Query{Question: why.Behind, Server: 2}, "S2 is down", "S4"},
+		"an isolated server had the transfer's term first": {5, `
+			1000 "partition","groups":[["S5"]]
+			2000 "transfer","to":"S3"`, 2500, change, "transfer to S3", "cut off"},
+		"a crashed leader": {5, `
+			900 "crash","server":"S4"
+			1000 "crash","server":"S1"`, 1050, leader, "S1 crashed", "down"},
+		"an isolated leader": {5, `
+			1000 "partition","groups":[["S1"]]`, 3000, change, "won term|replaced", ""},
+		"a partition that is over": {5, `
+			1000 "partition","groups":[["S1"]]
+			2500 "healAll"`, 3000, change, "S1 was cut off from S2, S3, S4 and S5 until 2.5 s", ""},
+		"no majority": {5, `
+			1000 "crash","server":"S2"
+			1000 "crash","server":"S3"
+			1000 "crash","server":"S4"`, 3000, leader, "S2, S3 and S4 are down", "leader at"},
+		"a cut next to a partition": {5, `
+			1000 "partition","groups":[["S5"]]
+			1000 "cut","from":"S1","to":"S3","both":true
+			1000 "crash","server":"S2"`, 1050, leader, "cut at S1 ↔ S3", "S1 is cut off"},
+		"a heartbeat that is too slow": {5, `
+			1000 "configure","heartbeat":200000`, 5000, why.Query{Question: why.Changes}, "heartbeat interval", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for seed := range uint64(3) {
+				a := tell(t, c.servers, func(cfg *sim.Config) { cfg.Seed = seed }, c.script, c.untilMs).ask(c.query)
+				short := i18n.For(i18n.English).Summary(&a)
+				text := short.Lead + " " + short.Rule
+				if len(regexp.MustCompile(c.once).FindAllString(text, -1)) != 1 || c.none != "" && regexp.MustCompile(c.none).MatchString(text+short.Tested) {
+					t.Errorf("seed %d: want %q once and no %q in %s %s", seed, c.once, c.none, text, short.Tested)
 				}
 			}
 		})

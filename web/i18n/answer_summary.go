@@ -46,7 +46,9 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 		s.Lead = p.sentence(p.Claim(a.Lead))
 	}
 	if a.Principle != nil {
-		s.Principle = p.Claim(a.Principle)
+		if s.Principle = p.Claim(a.Principle); a.Principle.Reason == "silence" && tellsWin(record, a.Principle.Server) {
+			s.Principle = p.fill(p.variant("why.tally", a.Principle), p.claimFields(&a.Principle.Facts))
+		}
 		if s.Rule = s.Principle; answersQuestion(a) {
 			s.Lead, s.Rule = p.sentences(s.Rule, s.Lead), ""
 		}
@@ -75,12 +77,14 @@ func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
 	var clauses []string
 	for i := range record.Faults {
 		c := &record.Faults[i]
-		if fact := a.Principle; c.Until != 0 && repeatsEnds(c, record.Ends) ||
-			fact != nil && fact.Code == "forgotten" && fact.Reason == c.Code && slices.Equal(c.Servers, []raft.NodeID{fact.Server}) {
+		if repeatsEnds(c, record.Ends) || a.Principle != nil && repeatsFact(c, a.Principle) {
 			continue
 		}
 		clause := p.cause(c, true)
-		if c.Count > 1 && slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code) {
+		isOutage := slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code)
+		if isOutage && c.Span > 0 && c.Until != 0 {
+			clause = p.T("why.until", A("clause", clause), A("until", p.moment(c.Until)))
+		} else if isOutage && c.Count > 1 {
 			if clauses = append(clauses, clause); i+1 < len(record.Faults) && record.Faults[i+1].Code == "cut" && c.Code == "cut" && record.Faults[i+1].Count > 1 {
 				continue // the parts of several partitions share a sentence
 			}
@@ -91,9 +95,32 @@ func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
 	return text
 }
 
-// repeatsEnds reports whether a fault is only the crash or freeze that ended the one leadership on record.
+// repeatsEnds reports whether a fault is only the crashes or freezes that ended leaderships on record. That several servers
+// are still out says more than their ends do.
 func repeatsEnds(c *why.Culprit, ends []why.Claim) bool {
-	return len(ends) == 1 && (c.Code == "down" && ends[0].Reason == "crashed" || c.Code == ends[0].Reason) && slices.Equal(c.Servers, []raft.NodeID{ends[0].Server})
+	reason := map[string]string{"down": "crashed", "frozen": "frozen"}[c.Code]
+	return reason != "" && (c.Until != 0 || len(c.Servers) == 1) && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool {
+		return !slices.ContainsFunc(ends, func(end why.Claim) bool {
+			return end.Reason == reason && (end.Server == id || slices.Contains(end.Servers, id))
+		})
+	})
+}
+
+// repeatsFact reports whether the deciding fact already states a fault or setting.
+func repeatsFact(c *why.Culprit, fact *why.Claim) bool {
+	if fact.Code == "principle" && c.Code == "timing" && len(c.Servers) == 0 {
+		return fact.Reason == cmp.Or(c.Reason, "roundTrip")
+	}
+	return fact.Code == "forgotten" && fact.Reason == c.Code && slices.Equal(c.Servers, []raft.NodeID{fact.Server})
+}
+
+// tellsWin reports whether the last end on record already says that a server won an election.
+func tellsWin(record *why.Record, winner raft.NodeID) bool {
+	if record == nil || len(record.Ends) == 0 {
+		return false
+	}
+	last := &record.Ends[len(record.Ends)-1]
+	return last.Code == "replaced" && last.Peer == winner
 }
 
 // resultCodes are the claims that come before the outcome: what is worse than it, and what contradicts the question.
@@ -115,10 +142,13 @@ func isImplied(a *why.Answer) bool {
 		return a.Principle != nil
 	}
 	if a.Lead.Code == "leaderChange" {
-		return a.Lead.Reason == "" && a.Lead.Peer == raft.None && a.Record != nil && len(a.Record.Ends) > 0
+		return a.Lead.Reason == "" && a.Lead.Peer == raft.None && a.Record != nil && len(a.Record.Ends) > 0 || tellsWin(a.Record, a.Lead.Peer)
 	}
 	return a.Lead.Code == "noLeader" && a.Lead.Reason == "" && slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == "outage" })
 }
+
+// maxLinks is how many cut links an experiment lists, counting each direction.
+const maxLinks = 6
 
 // experiment says what the replay that the reader can open left out, and what happened in it. It doesn't say that each of
 // those things was necessary, or that nothing else was.
@@ -128,10 +158,15 @@ func (p *Printer) experiment(a *why.Answer) string {
 	}
 	var without []string
 	for i := range a.Causes {
-		without = append(without, p.fill(p.causeKey("why.without.", &a.Causes[i]), p.claimFields(&a.Causes[i].Facts)))
+		c := &a.Causes[i]
+		key := p.causeKey("why.without.", c)
+		if key == "why.without.cut" && len(c.Events) > 1 && len(c.Links) > maxLinks {
+			key += ".several"
+		}
+		without = append(without, p.fill(key, p.claimFields(&c.Facts)))
 	}
 	fields := p.claimFields(&a.Lead.Facts)
-	fields["took"], fields["until"] = rounded(a.Replay.Took), p.moment(a.Replay.Until)
+	fields["took"] = rounded(a.Replay.Took)
 	return spaced(p.fill("why.experiment", map[string]any{"without": strings.Join(slices.Compact(without), p.T("why.experiment.and")), "result": p.fill("why.instead."+a.Lead.Code, fields)}))
 }
 

@@ -44,6 +44,7 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 			{"at":1500000,"do":"write","key":"x","value":"2","to":"S1"}`
 		slowDisks = `{"at":500000,"do":"disk","server":"S2","write":1200000},{"at":500000,"do":"disk","server":"S3","write":1200000}`
 		twoDown   = `{"at":500000,"do":"crash","server":"S2"},{"at":600000,"do":"crash","server":"S3"},{"at":700000,"do":"write","key":"x","value":"1","to":"S1"}`
+		oneBack   = twoDown + `,{"at":1800000,"do":"restart","server":"S3"}`
 		twoEnds   = `{"at":500000,"do":"transfer","to":"S2"},{"at":1000000,"do":"crash","server":"S2"}`
 		wrongMark = `{"at":100000,"do":"configure","emptyHeartbeats":true},{"at":100000,"do":"break","rule":"commitVerified"},
 			{"at":400000,"do":"partition","groups":[["S1"]]},{"at":410000,"do":"write","key":"x","value":"1","to":"S1"},
@@ -68,7 +69,8 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 		{"a fault that never happened", slowWrite, slow, func(a *why.Answer) { a.Causes[0].Servers = []raft.NodeID{1} }, "isn't as described"},
 		{"one of two crashes", twoDown, commit, func(a *why.Answer) { a.Record.Faults[0].Servers = []raft.NodeID{2} }, "omits that S3 is down"},
 		{"a running server on record as down", twoDown, commit, func(a *why.Answer) { a.Record.Faults[0].Servers[0] = 1 }, "fault 0 (down) isn't as described"},
-		{"a slow write without the crash", slowWrite, slow, func(a *why.Answer) { a.Record.Faults = a.Record.Faults[1:] }, "omits that S2 is down"},
+		{"a slow write without the crashes", oneBack, slow, func(a *why.Answer) { a.Record = nil }, "omits that S2 is down"},
+		{"an outage that ends too late", oneBack, slow, func(a *why.Answer) { a.Record.Faults[0].Until += 1000 }, "fault 0 (down) isn't as described"},
 		{"an omitted partition", `{"at":500000,"do":"partition","groups":[["S1"],["S2"]]}`, why.Query{Question: why.Leader}, func(a *why.Answer) { a.Record = nil }, "omits the cut"},
 		{"one of two ends", twoEnds, why.Query{Question: why.Changes}, func(a *why.Answer) { a.Record.Ends = a.Record.Ends[:1] }, "omits how S2's leadership ended"},
 		{"advice for another question", twoDown, why.Query{Question: why.Leader}, func(a *why.Answer) { a.Question = why.Behind }, "doesn't ask for"},

@@ -178,7 +178,9 @@ func (r *Run) deposed(c *claim) bool {
 			continue
 		}
 		term := r.past.before(end).last(func(e *event) bool { return e.is(sim.TermChanged, won.server) }).Term
-		if start := r.past.first(func(e *event) bool { return e.becomes(raft.Candidate) && e.Term == term }); start != nil && start.server == c.Server {
+		start := r.past.first(func(e *event) bool { return e.becomes(raft.Candidate) && e.Term == term })
+		sent := end.Peer == c.Server && r.past.before(end).has(func(e *event) bool { return e.becomes(raft.Candidate) && e.server == c.Server && e.Term == term })
+		if sent || start != nil && start.server == c.Server {
 			n++
 		}
 	}

@@ -82,7 +82,7 @@ func (p *present) recorded(a *answer) (wrong []string) {
 	for i := range a.Record.Faults {
 		// A fault without an end is worded in the present tense.
 		c, outcome := &a.Record.Faults[i], &claim{facts: facts{At: a.Record.Faults[i].Until}}
-		if !p.isDescribed(&answer{Lead: outcome}, c) {
+		if !p.isDescribed(&answer{Lead: outcome}, c) || !p.endedThen(c) {
 			wrong = append(wrong, fmt.Sprintf("fault %d (%s) isn't as described", i, c.Code))
 		}
 	}
@@ -114,16 +114,20 @@ func (p *present) omittedEnds(a *answer) (omitted []string) {
 }
 
 // omittedOutages returns the stopped voters and cut links that the answer should name, but doesn't. It has to name all of
-// them if the question needs a majority and there is none, or if it explains a wait for a majority at all.
+// them if the question needs a majority and there is none, or was none in the middle of a wait.
 func (p *present) omittedOutages(a *answer) (omitted []string) {
 	c, lead := p.Cluster, a.Lead
 	waits := lead.Kind == "outcome" && slices.Contains([]string{"noLeader", "noReply", "slowOperation", "slowCommit", "slowElection", "backlog"}, lead.Code)
 	switch {
 	case waits && lead.At != 0:
-		then, _ := p.rerun(p.Config(), lead.At, nil, lead.At, 0)
+		at := lead.At - lead.Span/2
+		then, _ := p.rerun(p.Config(), at, nil, at, 0)
 		c = then.Cluster
 	case waits, !isLed(c) && slices.Contains([]string{"leader", "change", "changes", "progress"}, a.Question):
 	default:
+		return nil
+	}
+	if hasMajority(c) {
 		return nil
 	}
 	names := func(match func(*culprit) bool) bool {
@@ -146,4 +150,28 @@ func (p *present) omittedOutages(a *answer) (omitted []string) {
 		}
 	}
 	return omitted
+}
+
+// hasMajority reports whether the newest leader can talk to a majority. If none is running, any server will do.
+func hasMajority(c *sim.Cluster) bool {
+	anyone, led, newest := false, false, raft.Term(0)
+	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+		s, _ := c.StatusOf(id)
+		reaches := isMajority(s.Conf, func(voter raft.NodeID) bool { return talk(c, id, voter) })
+		anyone = anyone || reaches
+		if role, term, up := c.RoleOf(id); up && role == raft.Leader && term >= newest {
+			led, newest = reaches || c.IsFrozen(id) || led && term == newest, term
+		}
+	}
+	return anyone && (led || newest == 0)
+}
+
+// endedThen verifies the time at which the record says that an outage ended.
+func (p *present) endedThen(c *culprit) bool {
+	if c.Span == 0 || c.Until == 0 || !slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code) {
+		return true
+	}
+	before, _ := p.rerun(p.Config(), c.Until-1, nil, c.Until-1, 0)
+	return slices.ContainsFunc(p.given, func(a sim.Action) bool { return a.At == c.Until }) &&
+		!slices.ContainsFunc(c.places(), func(place claim) bool { return !c.shows(before.Cluster, &place) })
 }

@@ -20,7 +20,7 @@ var forms = strings.Fields("joint unparsed anywhere alone link apart own hung co
 
 // frames are the texts, or groups of texts, that state nothing of their own. They join or label statements, or introduce
 // commands, all of which the checker carries out. It repeats the experiment too.
-var frames = strings.Fields(`sentence longest and comma then counted joint alternative rule word time event take remedy refusal atTimes experiment without instead
+var frames = strings.Fields(`sentence longest and comma then counted joint alternative rule word time event take remedy refusal atTimes until tally experiment without instead
 	advice.fix advice.recover advice.can advice.either advice.steps advice.restart advice.thaw advice.disk
 	path.title path.after path.times path.under path.without`)
 

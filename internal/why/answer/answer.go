@@ -42,8 +42,8 @@ type Answer struct {
 type Record struct {
 	// Ends says how each leadership ended that bears on the question.
 	Ends []Claim
-	// Faults has every voter that is down, frozen or cut off, where that bears on the question, and then other faults and
-	// settings. One with an Until describes the past. An outage has a Count if it sums up several at different times.
+	// Faults has the voters that a majority lacks, the causes, and what led to the ends. One with an Until describes the
+	// past. An outage has a Span if it's over, or a Count if it sums up several at different times.
 	Faults []Culprit
 }
 

@@ -51,7 +51,17 @@ func CommandBehind(v *view.View, i int) []*faults.Suspect {
 	if c := v.History.Leaders[i].Deposing; c.Reason == "forced" {
 		return lastCommand(v, c.Fired.At, func(a sim.Action) bool { return a.Do == sim.DoTimeout && a.Server == c.Server })
 	}
-	return recordedEnd(v, i)
+	if end := recordedEnd(v, i); len(end) > 0 {
+		return end
+	}
+	// A server that has been removed gets no more heartbeats, and may not know why.
+	c := v.History.Leaders[i].Deposing
+	last := lastCommand(v, c.Fired.At, func(a sim.Action) bool {
+		return (a.Do == sim.DoRemoveServer || a.Do == sim.DoAddServer) && a.Server == c.Server
+	})
+	return slices.DeleteFunc(last, func(s *faults.Suspect) bool {
+		return s.Reason != sim.DoRemoveServer || v.Server(v.History.Leaders[i].Server).Conf.IsVoter(c.Server)
+	})
 }
 
 // recordedChanges explains the elections at some positions in the history, if it can explain all of them.

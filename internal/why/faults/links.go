@@ -33,8 +33,11 @@ func Sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
 }
 
 // Separations describes cut links in few words: as groups of servers that are cut off from others, and then the links
-// that are left.
-func Separations(links [][2]raft.NodeID, servers int) (all []answer.Facts) {
+// that are left. Each link is described once.
+func Separations(links [][2]raft.NodeID, servers int) []answer.Facts {
+	if len(links) == 0 {
+		return nil
+	}
 	if few, rest := Sides(links, servers); few != nil {
 		return []answer.Facts{{Servers: few, Others: rest, Links: links}}
 	}
@@ -48,24 +51,18 @@ func Separations(links [][2]raft.NodeID, servers int) (all []answer.Facts) {
 			}
 		}
 	}
-	left := slices.Clone(links)
-	slices.SortStableFunc(ids, func(a, b raft.NodeID) int { return len(apart[b]) - len(apart[a]) })
-	for _, id := range ids {
-		f := answer.Facts{Others: apart[id]}
-		f.Servers = slices.DeleteFunc(slices.Clone(ids), func(other raft.NodeID) bool { return !slices.Equal(apart[other], f.Others) })
-		for _, one := range f.Servers {
-			for _, other := range f.Others {
-				f.Links = append(f.Links, [2]raft.NodeID{one, other}, [2]raft.NodeID{other, one})
-			}
-		}
-		if rest := slices.DeleteFunc(slices.Clone(left), func(l [2]raft.NodeID) bool { return slices.Contains(f.Links, l) }); len(f.Others) > 1 && len(rest) < len(left) {
-			all, left = append(all, f), rest
+	f := answer.Facts{Others: slices.MaxFunc(apart, func(a, b []raft.NodeID) int { return len(a) - len(b) })}
+	if len(f.Others) < 2 {
+		return []answer.Facts{{Links: links}}
+	}
+	f.Servers = slices.DeleteFunc(ids, func(id raft.NodeID) bool { return !slices.Equal(apart[id], f.Others) })
+	for _, one := range f.Servers {
+		for _, other := range f.Others {
+			f.Links = append(f.Links, [2]raft.NodeID{one, other}, [2]raft.NodeID{other, one})
 		}
 	}
-	if len(left) > 0 {
-		all = append(all, answer.Facts{Links: left})
-	}
-	return all
+	left := slices.DeleteFunc(slices.Clone(links), func(l [2]raft.NodeID) bool { return slices.Contains(f.Links, l) })
+	return append([]answer.Facts{f}, Separations(left, servers)...)
 }
 
 // crossing returns the links that a partition cuts. The servers that are in no group form one.

@@ -164,6 +164,9 @@ func (h *History) endLeadership(e *sim.Event, how answer.Facts) {
 		if l := &h.Leaders[i]; l.Server == e.Server {
 			if !l.Ended.Exists() {
 				l.Ended, l.End, l.Deposing = citation(e), how, h.firstCampaign[how.PeerTerm]
+				if own := h.campaigns[how.Peer]; own.Term == how.PeerTerm { // a server that is cut off may have had that term first
+					l.Deposing = own
+				}
 			}
 			return
 		}

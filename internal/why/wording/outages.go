@@ -1,0 +1,220 @@
+package wording
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/cause"
+	"raftplayground/internal/why/faults"
+	"raftplayground/internal/why/view"
+	"raftplayground/raft"
+)
+
+// outages are the faults that take a server away from the others. A search finds only as many of them as it takes to
+// make a difference, so the record adds all that a majority lacks.
+var outages = []string{"down", "wiped", "frozen", "cut", "loss"}
+
+// isAt reports whether a fault is at one of the servers that match, or on a link between two of them.
+func isAt(f *answer.Facts, match func(raft.NodeID) bool) bool {
+	if len(f.Links) > 0 {
+		return slices.ContainsFunc(f.Links, func(l [2]raft.NodeID) bool { return match(l[0]) && match(l[1]) })
+	}
+	return len(f.Servers) == 0 || slices.ContainsFunc(f.Servers, match)
+}
+
+// separates reports whether an outage drops the messages between two servers, in either direction.
+func separates(code string, f *answer.Facts, a, b raft.NodeID) bool {
+	return code == "loss" && len(f.Links) == 0 || slices.Contains(f.Links, [2]raft.NodeID{a, b}) || slices.Contains(f.Links, [2]raft.NodeID{b, a})
+}
+
+// isVoter goes by the working leader's configuration, or else by any server's.
+func (r *recorder) isVoter(id raft.NodeID) bool {
+	if leader := r.Leading(); r.Works(leader) {
+		return leader.Conf.IsVoter(id) || slices.ContainsFunc(r.ended, func(i int) bool { return r.History.Leaders[i].Server == id })
+	}
+	return len(r.Where(func(s *view.Server) bool { return s.Conf.IsVoter(id) })) > 0
+}
+
+// isShort reports whether too few voters are within reach. If some are slow or unreliable, a bare majority is too few.
+func (r *recorder) isShort(m clusterfacts.Majority) bool {
+	return !m.Reached || m.Have == m.Needed &&
+		slices.ContainsFunc(r.a.Causes, func(c answer.Culprit) bool { return slices.Contains([]string{"slowDisk", "slow", "lossy"}, c.Code) })
+}
+
+// lacksMajority reports whether the leader is short of voters now, or else every server that could become the leader.
+func (r *recorder) lacksMajority() bool {
+	if leader := r.Leading(); leader != nil && leader.Runs() {
+		return r.isShort(r.ReachOf(leader).Copies) || !r.Works(leader)
+	}
+	return len(r.Where(func(s *view.Server) bool { return s.Runs() && !r.isShort(r.ReachOf(s).Votes) })) == 0
+}
+
+// shortageAt returns the voters' outages at a time in the past, if they left the leader or every candidate short of voters.
+func (r *recorder) shortageAt(at raft.Micros) []*faults.Suspect {
+	found := r.where(func(x *faults.Suspect) bool {
+		return slices.Contains(outages, x.Code) && x.At <= at && (x.Lasts() || x.Until > at) && isAt(&x.Facts, r.isVoter)
+	})
+	runs := func(id raft.NodeID) bool {
+		return !slices.ContainsFunc(found, func(x *faults.Suspect) bool { return len(x.Links) == 0 && slices.Contains(x.Servers, id) })
+	}
+	able := r.Where(func(s *view.Server) bool {
+		return runs(s.ID) && !r.isShort(clusterfacts.Count(&s.Conf, func(id raft.NodeID) bool {
+			return id == s.ID || runs(id) && !slices.ContainsFunc(found, func(x *faults.Suspect) bool { return separates(x.Code, &x.Facts, s.ID, id) })
+		}))
+	})
+	for i, l := range r.History.Leaders {
+		if leads := l.Elected.At <= at && (i > r.LastOusted() || at < r.endOf(i).At); leads && runs(l.Server) && !slices.Contains(able, l.Server) {
+			return found
+		}
+	}
+	if len(able) == 0 {
+		return found
+	}
+	return nil
+}
+
+// overlap reports whether two faults have a link or a server in common, or if one is everywhere.
+func overlap(a, b *answer.Facts) bool {
+	if len(a.Links) > 0 && len(b.Links) > 0 {
+		return slices.ContainsFunc(a.Links, func(l [2]raft.NodeID) bool { return slices.Contains(b.Links, l) })
+	}
+	return len(a.Servers) == 0 || isAt(b, func(id raft.NodeID) bool { return slices.Contains(a.Servers, id) })
+}
+
+// isBlamed reports whether the search has named an outage. Without a replay, it names only those that last.
+func (r *recorder) isBlamed(x *faults.Suspect) bool {
+	return slices.ContainsFunc(r.a.Causes, func(c answer.Culprit) bool {
+		isCited := len(x.Events) > 0 && slices.Contains(c.Events, x.Events[0])
+		return c.Code == x.Code && overlap(&c.Facts, &x.Facts) && (isCited || x.At == c.At || r.a.Replay == nil && x.Lasts())
+	})
+}
+
+// lasts reports whether the question is about the state that the cluster is in now.
+func (r *recorder) lasts() bool {
+	if r.a.Question == answer.Action {
+		return slices.Contains([]string{"noLeader", "changing", "early"}, r.a.Cause) && !r.Works(r.Leading())
+	}
+	if !r.Works(r.Leading()) && (r.asksAboutLeaders() || r.isAbout(waits...) && r.s.Outcome.At == 0) {
+		return true
+	}
+	return r.s.Outcome.At == 0 && (len(r.a.Causes) > 0 || r.waited() || r.isAbout("churn", "unstable"))
+}
+
+// presentOutages returns the outages in force now that bear on the question.
+func (r *recorder) presentOutages() (all []answer.Culprit) {
+	if !r.lasts() {
+		return nil
+	}
+	lacks, leader := r.lacksMajority(), r.Leading()
+	matters := func(code string, f *answer.Facts) bool {
+		id := r.s.Outcome.Server
+		holdsBack := r.isAbout("lagging") && (len(f.Links) == 0 && slices.Contains(f.Servers, id) || leader != nil && separates(code, f, leader.ID, id))
+		isBlamed := slices.ContainsFunc(r.a.Causes, func(c answer.Culprit) bool { return c.Code == code && c.Until == 0 && overlap(&c.Facts, f) })
+		isAdvised := slices.ContainsFunc(r.a.Claims, func(c answer.Claim) bool { return isFault(&c) && c.Code == code && overlap(&c.Facts, f) })
+		return lacks && isAt(f, r.isVoter) || holdsBack || isBlamed || isAdvised
+	}
+	for _, code := range []string{"down", "frozen"} {
+		if ids := r.Where(func(s *view.Server) bool {
+			return !s.Runs() && s.Condition() == code && matters(code, &answer.Facts{Servers: []raft.NodeID{s.ID}})
+		}); len(ids) > 0 {
+			all = append(all, answer.Culprit{Code: code, Facts: answer.Facts{Servers: ids}})
+		}
+	}
+	for _, f := range faults.Separations(r.State.Cuts, len(r.Servers)) {
+		if matters("cut", &f) {
+			all = append(all, answer.Culprit{Code: "cut", Facts: f})
+		}
+	}
+	for _, x := range r.where((*faults.Suspect).Lasts) { // cite the commands behind them
+		if i := slices.IndexFunc(all, func(c answer.Culprit) bool { return c.Code == x.Code }); i >= 0 && matters(x.Code, &x.Facts) {
+			all[i].Events = answer.Latest(append(all[i].Events, x.Events...))
+		}
+	}
+	for _, c := range faults.Merged(r.where(func(x *faults.Suspect) bool { return x.Code == "loss" && x.Lasts() && matters(x.Code, &x.Facts) })) {
+		c.Remedies = nil
+		all = append(all, c)
+	}
+	return all
+}
+
+func (r *recorder) where(match func(*faults.Suspect) bool) []*faults.Suspect {
+	return slices.DeleteFunc(slices.Clone(r.suspects), func(x *faults.Suspect) bool { return !match(x) })
+}
+
+// behindEnd returns the outages that cost a leader its majority, or kept it from the server whose election deposed it.
+func (r *recorder) behindEnd(i int) []*faults.Suspect {
+	end, l := r.endOf(i), &r.History.Leaders[i]
+	if end.Reason == "crashed" || end.Reason == "frozen" || len(cause.CommandBehind(r.View, i)) > 0 {
+		return nil
+	}
+	campaign := l.Deposing
+	if end.Code == "replaced" {
+		campaign = r.History.Leaders[i+1].Campaign
+	}
+	if !campaign.Started.Exists() {
+		return slices.Concat(r.shortageAt(end.At-r.LeadUp()/2), r.shortageAt(end.At-1))
+	}
+	return r.where(func(x *faults.Suspect) bool {
+		isBetween := (x.Code == "cut" || x.Code == "loss") && separates(x.Code, &x.Facts, l.Server, campaign.Server)
+		return (isBetween || x.Code == "frozen" && x.Isolates(l.Server)) && x.At <= campaign.Started.At && x.Overlaps(campaign.Started.At-r.LeadUp()/2)
+	})
+}
+
+// pastOutages returns the outages that bore on the question at the time, other than those that the present has.
+func (r *recorder) pastOutages(present []answer.Culprit) (all []answer.Culprit) {
+	var relevant []*faults.Suspect
+	// An outage that is over doesn't explain the present.
+	if r.s.Outcome.At != 0 || r.isAbout("churn") || r.a.Question == answer.Change || r.a.Question == answer.Changes {
+		for _, i := range r.ended {
+			relevant = append(relevant, r.behindEnd(i)...)
+		}
+	}
+	for _, x := range r.suspects {
+		if r.s.Outcome.At != 0 && r.waited() && slices.Contains(outages, x.Code) && x.At <= r.s.Until && x.Overlaps(r.s.Since) && !slices.Contains(relevant, x) {
+			relevant = append(relevant, r.shortageAt(max(x.At, r.s.Since))...)
+		}
+	}
+	found := r.where(func(x *faults.Suspect) bool {
+		isTold := x.Lasts() && slices.ContainsFunc(present, func(c answer.Culprit) bool {
+			return (c.Code == x.Code || c.Code == "down" && x.Code == "wiped") && overlap(&c.Facts, &x.Facts)
+		})
+		return !isTold && (slices.Contains(relevant, x) || x.Code != "wiped" && r.isBlamed(x))
+	})
+	for _, code := range outages {
+		all = append(all, r.episodes(slices.DeleteFunc(slices.Clone(found), func(x *faults.Suspect) bool { return x.Code != code }))...)
+	}
+	return all
+}
+
+// episodes describes outages of one kind, grouped by when they ended. More than a reader can follow are summed up.
+func (r *recorder) episodes(found []*faults.Suspect) (all []answer.Culprit) {
+	groups := map[raft.Micros][]*faults.Suspect{}
+	for _, x := range found {
+		until := cmp.Or(x.Until, raft.Never)
+		groups[until] = append(groups[until], x)
+	}
+	var count uint64
+	if len(groups) > answer.MaxTold {
+		groups, count = map[raft.Micros][]*faults.Suspect{0: found}, uint64(len(found))
+	}
+	for _, until := range slices.Sorted(maps.Keys(groups)) {
+		for _, c := range faults.Merged(groups[until]) {
+			if c.Until == until && count == 0 && c.Code != "wiped" {
+				c.Span = until - c.At
+			}
+			c.Until, c.Partly, c.Remedies, c.Count = cmp.Or(c.Until, r.Now), false, nil, count
+			if c.Code != "cut" {
+				all = append(all, c)
+				continue
+			}
+			for _, f := range faults.Separations(c.Links, len(r.Servers)) {
+				c.Servers, c.Others, c.Links = f.Servers, f.Others, f.Links
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
