@@ -13,7 +13,7 @@ type Step = { readonly command: Command; readonly label: string };
 /** Three lines on a phone's button fit this many letters. A Chinese character is as wide as two. */
 const buttonWidth = 36;
 
-const lossCauses = ["lostVotes", "lostReplies", "lostHeartbeats", "lostByMajority"];
+const lossCauses = ["lostVotes", "lostReplies", "lostHeartbeats"];
 
 export function repairOf(story: Story, answer: Answer | undefined, state: State, words: Translator): Move | undefined {
   const tested = answer ? inSettings(stepsIn(answer, story), state, words) : [];
@@ -54,10 +54,20 @@ function inSettings(steps: readonly Step[], state: State, words: Translator): re
     const key = name ? `${name} ${from} ${to}` : step;
     const command = { ...named.get(key)?.command, ...step.command } as Command;
     const change = sliderOf(command, state);
-    const about = change && { name: settingName(change[0], words), value: settingValue(change, words), from, to };
+    const about = change && {
+      name: settingName(change[0], words),
+      value: unbroken(settingValue(change, words)),
+      from,
+      to,
+    };
     named.set(key, about ? { command, label: words.t(from ? "ui.next.setLink" : "ui.next.set", about) } : step);
   }
   return [...named.values()];
+}
+
+/** Keeps a value on one line of a narrow button. */
+function unbroken(value: string): string {
+  return value.replace(" ", "\u00a0").replace("–", "–\u2060");
 }
 
 function sliderOf(command: Command, { network, links }: State): Change | undefined {

@@ -7,7 +7,7 @@ import { Past } from "../run/past";
 import type { Entry, Event } from "../wire/protocol";
 import { en, zh } from "./catalogue";
 import { translator } from "./i18n";
-import { narrate, Narrator, toldAt, weight, worthTelling } from "./narration";
+import { contradicts, narrate, Narrator, toldAt, weight, worthTelling } from "./narration";
 import type { Sentence } from "./narration";
 import { paxosRules } from "./rules";
 
@@ -216,4 +216,13 @@ test("a latency without jitter is one number", () => {
   ] as const) {
     assert.match(narrate(event as unknown as Event, english)?.text ?? "", ending);
   }
+});
+
+test("a server that contradicts its own past isn't named as two servers", () => {
+  const text = (other: string): string => {
+    const fields = { server: "S3", other, index: 2, term: 1 };
+    return contradicts({ seq: 1, at: 0, kind: "violation", property: "stateMachineSafety", code: "appliedOther", fields }, english);
+  };
+  assert.match(text("S3"), /^At index 2, S3 applies a different entry than it did earlier/);
+  assert.match(text("S1"), /^S3 and S1 apply different entries/);
 });

@@ -203,8 +203,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const stepDowns = (): EventOf<"role">[] =>
     since(changed(), "role", { from: "leader" }).filter(({ reason = "" }) => /^higher|noQuorum/.test(reason));
   const losses = (seq: number, fields = {}): EventOf<"lost">[] => since(seq, "lost", { reason: "loss", ...fields });
-  const failedRuns = (): EventOf<"role">[] =>
-    since(lastWin().seq, "role").filter(({ to }) => /candidate/i.test(to));
+  const failedRuns = (): EventOf<"role">[] => since(lastWin().seq, "role").filter(({ to }) => /candidate/i.test(to));
   const spread = (): number => timing().electionTimeout[1] - timing().electionTimeout[0];
   const timedOutOnLeader = (): EventOf<"timerFired">[] =>
     timeouts(0, { server: claim.server }).filter(({ seq }) =>
@@ -366,6 +365,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     aborted: () =>
       leader.Role === "leader" &&
       happened({ kind: "transfer", reason: "aborted", server: claim.leader, peer: claim.server }),
+    passedOver: () =>
+      since(began, "transfer", { reason: "started", peer: claim.server }).length > 0 &&
+      claim.server !== claim.leader &&
+      String(wonSince().map((won) => won.server)) === claim.leader,
     readBlocked: () => wasAsked() && server.Role === "leader" && !server.Reach.Reached && !replied("ok"),
     readConfirmed: () =>
       reads() &&
@@ -430,8 +433,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     leaderless: isOut,
     twoLeaders,
     unstable: () =>
-      (ousters().length > 1 || (stepDowns().length > 0 && timeouts(0).length > 1)) &&
+      stepDowns().length > 0 &&
+      timeouts(0).length > 1 &&
       (isOut() || now.at - lastWin().at < 4 * timing().electionTimeout[1]),
+    unseatedAgain: () => ousters().length >= (claim.times ?? Infinity),
     reelected: () => headlines.unseated() && works(),
     survivedCrash: () =>
       survives() &&
@@ -474,7 +479,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
           ),
       ),
     aborted: () =>
-      server.Role !== "leader" && since(began, "transfer", { reason: "aborted", peer: claim.server }).length > 0,
+      server.Role !== "leader" &&
+      (since(began, "transfer", { reason: "aborted", peer: claim.server }).length > 0 ||
+        (since(began, "transfer", { peer: claim.server }).length > 0 &&
+          wonSince().length > 0 &&
+          wonSince().every((won) => won.server !== claim.server))),
     halfway: () => later.every((then) => named(now.leader, then).Reach.Old),
   };
   const remarks: Verdicts<Remark> = {
@@ -584,7 +593,9 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     silent: () => timedOutOnLeader().length > 0,
     lost: () =>
       timedOutOnLeader().some((fired) => {
-        const set = since(0, "timerSet", { server: claim.server, timer: "election" }).filter(({ seq }) => seq < fired.seq);
+        const set = since(0, "timerSet", { server: claim.server, timer: "election" }).filter(
+          ({ seq }) => seq < fired.seq,
+        );
         return losses(0, { from: claim.leader, to: claim.server }).some(
           ({ at }) => at >= (set.at(-1)?.at ?? 0) && at <= fired.at,
         );
@@ -605,7 +616,19 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       isOut() && failedRuns().length > 2 && losses(changed()).some(({ type }) => /Vote|Prepare|Promise/.test(type)),
     lostReplies: () => stepDowns().at(-1)?.reason === "noQuorum" && losses(changed()).length > 0,
     lostHeartbeats: () => stepDowns().at(-1)?.reason?.startsWith("higher") && losses(changed()).length > 0,
-    lostByMajority: () => remarks.lostHeartbeats() && now.servers.every(({ PreVote }) => PreVote),
+    split: () => isStalled() && now.servers.some(counts) && chapter.some(({ action }) => action?.do === "partition"),
+    unsaved: () =>
+      isOpen() &&
+      2 * (claim.have ?? Infinity) <= (claim.all ?? 0) &&
+      writes(({ Holders }) => Holders.filter((name) => named(name).Saved < named(name).Last).length > 0),
+    lapsed: () =>
+      works() &&
+      since(began, "append", { reason: "leader" }).some(
+        ({ entries: [entry] }) =>
+          entry?.type === "config" &&
+          leader.ConfIndex < entry.index &&
+          !ever((then) => then.servers.some((one) => one.ConfIndex === entry.index && one.Commit >= entry.index)),
+      ),
     unseen: () => isOpen() && writes(({ Holders }) => Holders.length === 0),
     unanswered: () => writes((one) => one.op === "read" && !one.outcome),
     pending: () =>

@@ -35,7 +35,11 @@ const languages = {
 } as const;
 
 function textOf({ title, lines, point, tally }: ToldStory): string {
-  return [title, ...lines.map((line) => (line === point ? `> ${line.text}` : line.text)), ...(tally ? [tally] : [])].join(" / ");
+  return [
+    title,
+    ...lines.map((line) => (line === point ? `> ${line.text}` : line.text)),
+    ...(tally ? [tally] : []),
+  ].join(" / ");
 }
 
 /** Plays a run, and calls `report` for each thing that it checks. Returns the last card. */
@@ -46,7 +50,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
   const live = storyteller(english, true);
   const simple = storyteller(english, true, true);
   const told: ToldStory[] = [];
-  let plotted: readonly Line[] = [];
+  let lines: readonly Line[] = [];
   let [state, began, acted] = [run.start, 0, -1];
   for (const [i, now] of run.moments.entries()) {
     const events = run.events.slice(past.lastSeq + 1 - first, now.seq + 1 - first);
@@ -93,16 +97,20 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
     }
     if (story.facts.brief) {
       const { timeouts, wins, took } = story.facts.brief.tally;
-      const counted = run.events.filter(({ seq }) => seq > (story.facts.lines.find(({ event }) => event.at === acted)?.event.seq ?? 0) && seq <= now.seq);
-      const fired = counted.filter((one) => one.kind === "timerFired" && one.timer === "election" && one.reason === "expired");
+      const counted = run.events.filter(
+        ({ seq }) =>
+          seq > (story.facts.lines.find(({ event }) => event.at === acted)?.event.seq ?? 0) && seq <= now.seq,
+      );
+      const fired = counted.filter(
+        (one) => one.kind === "timerFired" && one.timer === "election" && one.reason === "expired",
+      );
       const won = counted.filter((one) => one.kind === "role" && one.to === "leader");
       const spare = took - (now.at - Math.max(0, acted));
       report("the tally", timeouts === fired.length && wins === won.length && spare >= 0 && spare <= 100_000, where);
     }
     // A card about recurring trouble shows only some of the plot's lines.
-    const earlier = plotted;
-    plotted = Chronicle.of(past).finalPlots().at(-1)?.lines ?? [];
-    const lines = plotted;
+    const earlier = lines;
+    lines = story.facts.brief ? (Chronicle.of(past).finalPlots().at(-1)?.lines ?? []) : story.facts.lines;
     for (const line of lines.filter((one) => !earlier.includes(one))) {
       report(
         `line ${line.kind}`,

@@ -5,7 +5,7 @@ import type { Past } from "../run/past";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
 import type { Tally } from "../run/story/ending-kinds";
-import { priorityOf } from "../run/story/folding";
+import { essential, priorityOf } from "../run/story/folding";
 import { type Change, type Claim, type Line, noPlot, type Plot } from "../run/story/plot";
 import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
@@ -72,7 +72,15 @@ export function storyteller(words: Translator, hasPlot: boolean, isForNewcomer =
 
 function headlineOnly(plot: Plot, state: State, isForNewcomer: boolean): Story {
   const ending = endingOf(plot, state, isForNewcomer);
-  return { ...plot, ...ending, lines: noPlot.lines, remarks: [], point: undefined, isSurprise: false, brief: undefined };
+  return {
+    ...plot,
+    ...ending,
+    lines: noPlot.lines,
+    remarks: [],
+    point: undefined,
+    isSurprise: false,
+    brief: undefined,
+  };
 }
 
 export function tell(facts: Story, state: State, words: Translator): ToldStory {
@@ -81,10 +89,11 @@ export function tell(facts: Story, state: State, words: Translator): ToldStory {
   // After a leader is unseated, the headline says who leads now.
   const name = headline.kind === "unseated" && headline.result === undefined ? "leaderless" : headline.kind;
   const title = phrase(about, words, `ui.headline.${name}`, `ui.headline.${name}Plural`);
+  const brief = facts.brief && { priority: essential };
   const lines = [
     ...facts.lines.map((line) => ({ ...tellLine(line, words), priority: priorityOf(line, facts.lines) })),
     ...remarks.map((remark) => ({ ...parted(phrase(remark, words, `ui.story.now.${remark.kind}`)), look: "now" })),
-  ];
+  ].map((line) => ({ ...line, ...brief }));
   const claims: readonly unknown[] = [...facts.lines, ...remarks];
   const tally = facts.brief && tallyText(facts.brief.tally, words);
   return { facts, title, lines, point: lines[claims.indexOf(facts.point)], tally };
@@ -183,7 +192,7 @@ export function settingValue([name, value]: Change, { t, ms, number }: Translato
   if (typeof value === "number")
     return shares.includes(name) ? `${number(value * 100)}%` : name === "heartbeat" ? ms(value) : number(value);
   const [least = 0, most = least] = value;
-  return least === most ? ms(most) : `${number(least / 1000)}–${ms(most)}`;
+  return least === most ? ms(most) : `${ms(least).replace(" ms", "")}–${ms(most)}`;
 }
 
 /** A request as the buttons write it: "x = 2". Its spaces don't break. */

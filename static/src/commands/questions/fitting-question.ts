@@ -8,6 +8,8 @@ import { askOperation } from "./run-questions";
 export function fittingQuestion(story: Story): Question | undefined {
   const { kind, server = "", requests } = story.headline;
   const request = requests?.at(-1);
+  // While trouble recurs, a request is stuck because elections fail.
+  if (story.brief && request) return { ask: "leader" };
   switch (kind) {
     case "violation":
     case "sameTerm":
@@ -32,6 +34,7 @@ export function fittingQuestion(story: Story): Question | undefined {
     case "leaderless":
       return { ask: "leader" };
     case "unstable":
+    case "unseatedAgain":
       return { ask: "changes" };
     case "led":
       if (story.brief) return { ask: "change" };

@@ -8,12 +8,13 @@ import { connected, reach, wayOut } from "../reach";
 import { contenders, splitVote } from "../situation";
 import { awaited } from "./ending-data";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
-import { hasLasted } from "./ending-trouble";
 import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
 import {
   holdout,
   joint,
   kept,
+  lapsed,
+  largestSide,
   majority,
   members,
   obstacles,
@@ -47,9 +48,8 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const knowsItLeft = rival && membership(inForce(rival, state), server) === "outside";
   const how = because && !knowsItLeft ? { kind: because, server, term, leader: unseated.leader } : undefined;
   const since = leader ? majority(state, leader) : waits;
-  if (times > 1 && !(leader && hasLasted(plot, state))) return surprise(end({ kind: "unstable" }, how, data, since));
-  const isWanted = plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server));
-  if (times === 1 && isWanted) return undefined;
+  if (times > 1) return surprise(end({ kind: "unseatedAgain", times }, how, data, since));
+  if (plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server))) return undefined;
   const kind = leader?.server === unseated.leader ? "reelected" : "unseated";
   return surprise(end({ kind, server, leader: unseated.leader, result: leader?.server }, how, data, since));
 }
@@ -58,7 +58,10 @@ export function outage(plot: Plot, state: State): Ending {
   const blocks = obstacles(state);
   const last = leading(state);
   if (wayOut(state)) {
-    const stall = end({ kind: "stalled", server: last?.server }, voters(plot, state), ...blocks);
+    const isSplit = plot.lines.some(({ event }) => event.kind === "network" && event.reason === "partition");
+    const side = isSplit && blocks.length === 1 ? largestSide(state) : undefined;
+    const why = side?.have ? [{ ...side, kind: "split" } as const] : blocks;
+    const stall = end({ kind: "stalled", server: last?.server }, voters(plot, state), ...why);
     return surprise(stall, needsMajority(state));
   }
   if (splitVote(state).length > 0) return end({ kind: "splitVote" }, { kind: "waits" });
@@ -100,12 +103,15 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   const load = workload(plot);
   const data = load ?? stored(plot, state);
   const both = twoLeaders(state, leader);
-  if (both) return end(both, both, load);
+  const undone = lapsed(plot, leader);
+  if (both) return end(both, undone, both, load);
   const without = majority(state, leader);
   const config = inForce(leader, state);
   const changing = joint(leader, state);
-  const aborted = lineOf(plot, "aborted");
-  if (aborted && plot.winners.length === 0) return end({ kind: "aborted", server: aborted.server }, without);
+  if (undone) return end({ kind: "led", ...about }, undone, without);
+  const aborted = lineOf(plot, "aborted", "passedOver");
+  if (aborted?.leader === leader.server && !plot.winners.some((name) => name === aborted.server))
+    return end({ kind: "aborted", server: aborted.server }, without);
   if (changing && config.committed && state.options.manualLeave) return end({ kind: "halfway" }, changing);
   if (lineOf(plot, "members"))
     return end({ kind: "members", all: config.voters.length }, voters(plot, state) ?? without ?? data);
@@ -134,7 +140,9 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
 
 /** Why a fault or a setting hasn't led to an election. */
 function steady({ lines, acted = Infinity }: Plot, state: State): Claim<Remark> | undefined {
-  const isQuiet = lines.every(({ event }) => /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind));
+  const isQuiet = lines.every(({ event }) =>
+    /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind),
+  );
   const allFollow = state.servers.length > 1 && !state.manual && !state.servers.some(isCandidate);
   return isQuiet && allFollow && state.now - acted > state.electionTimeout[1] ? { kind: "steady" } : undefined;
 }

@@ -14,6 +14,7 @@ import {
   prospects,
   stored,
   twoLeaders,
+  unsaved,
   voters,
 } from "./remarks";
 import { newest } from "./requests";
@@ -50,8 +51,9 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
     return stuck(end({ kind: request.outcome ? "unanswered" : "reading", requests }, ...why));
   }
   const copies = holders(request, state);
+  const disks = leader && isOverdue(request.invoked, state) ? unsaved(request, state, leader) : undefined;
   if (leader && copies.includes(leader) && !request.outcome)
-    return stuck(end({ kind: "copying", leader: leader.server, requests }, firstWrite(plot, state)));
+    return stuck(end({ kind: "copying", leader: leader.server, requests }, disks ?? firstWrite(plot, state)));
   if (!request.outcome && request.attempts.length === 0 && blocks.length === 0) {
     // The election that a later action leads to is bigger news than a write that no leader has seen.
     const deed = plot.lines.filter(({ isDeed }) => isDeed).at(-1);
@@ -61,7 +63,7 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
   const alone = copies.find((one) => one.role === "leader" && !reach(state, one).reached && needsMajority(state));
   const headline = { kind: alone ? "stranded" : "uncommitted", server: alone?.server, requests } as const;
   const context = leader ? (lineOf(plot, "writeOld") ? undefined : twoLeaders(state, leader)) : voters(plot, state);
-  const outlook = prospects(plot, request, state);
+  const outlook = disks ?? prospects(plot, request, state);
   return stuck(leader ? end(headline, outlook, context) : end(headline, context, ...blocks, outlook));
 }
 

@@ -1,9 +1,10 @@
 // The ending while trouble recurs: the visitor's actions, what became of them, the cause and a tally.
 
 import type { Micros, Server, State } from "../../wire/protocol";
+import { awaited } from "./ending-data";
 import { type Ending, end, type Headline, isOverdue, type Remark, surprise } from "./ending-kinds";
-import { type Claim, type Line, lineOf, type Plot } from "./plot";
-import { holdout, prospects, stored, workload } from "./remarks";
+import { type Claim, heirOf, type Line, lineOf, type Plot, told } from "./plot";
+import { holdout, lapsed, prospects, stored, workload } from "./remarks";
 import { newest } from "./requests";
 import { actionsShown, roundTrip } from "./trouble";
 
@@ -11,7 +12,7 @@ import { actionsShown, roundTrip } from "./trouble";
 const tallyStep = 100_000;
 
 /** Whether the working leader has outlasted four of the longest timeouts. */
-export function hasLasted({ won }: Plot, { now, electionTimeout }: State): boolean {
+function hasLasted({ won }: Plot, { now, electionTimeout }: State): boolean {
   return now - (won?.at ?? 0) >= 4 * electionTimeout[1];
 }
 
@@ -25,13 +26,25 @@ export function recurring(plot: Plot, state: State, leader: Server | undefined):
     .sort((a, b) => a.event.seq - b.event.seq)
     .slice(-actionsShown);
   const results = resultsOf(plot);
-  const fate = workload(plot) ?? fateOf(plot, state, actions[0]?.event.at ?? 0, results);
+  const fate = lapsed(plot, leader) ?? workload(plot) ?? fateOf(plot, state, actions[0]?.event.at ?? 0, results);
   const took = Math.max(1, Math.ceil((state.now - (plot.acted ?? 0)) / tallyStep)) * tallyStep;
-  const ending = end(headline, causeOf(plot, state, headline.kind, leader), fate);
+  const ending = end(
+    (headline.kind === "noWinner" && stuck(plot)) || headline,
+    causeOf(plot, state, headline.kind, leader),
+    fate,
+  );
   return {
     ...surprise(ending, headline.leader === undefined),
     brief: { lines: [...actions, ...results], tally: { took, timeouts: plot.timeouts, wins: plot.wins } },
   };
+}
+
+/** A phone shows no lines, so the headline says that the visitor's request is stuck. */
+function stuck(plot: Plot): Claim<Headline> | undefined {
+  const request = awaited(plot);
+  if (request === undefined || !told(plot, "write", "writeOld", "read").includes(request)) return undefined;
+  if (request.op !== "read") return { kind: "uncommitted", requests: [request] };
+  return { kind: request.outcome ? "unanswered" : "reading", requests: [request] };
 }
 
 /** Returns nothing while the run is still best told as a story. */
@@ -61,20 +74,16 @@ function causeOf({ trouble }: Plot, state: State, headline: Headline, leader: Se
   if (!causes.includes("loss") || (isLeaderless && causes.includes("narrow")))
     return least === most ? { kind: "sameTimeout" } : { kind: "narrow", took: most - least };
   if (isLeaderless) return { kind: "lostVotes" };
-  if (ousted.at(-1)?.reason === "noQuorum") return { kind: "lostReplies" };
-  const hasPreVote = state.servers.every(({ options }) => options?.preVote ?? state.options.preVote);
-  return { kind: hasPreVote && !state.algorithm ? "lostByMajority" : "lostHeartbeats" };
+  return { kind: ousted.at(-1)?.reason === "noQuorum" ? "lostReplies" : "lostHeartbeats" };
 }
 
 /** The lines that say what became of the last action. */
 function resultsOf(plot: Plot): readonly Line[] {
-  const chosen = plot.lines.flatMap(({ kind, servers = [], event }) =>
-    event.kind === "transfer" && event.reason === "started" ? event.peer : kind === "timeout" ? servers : [],
-  );
+  const chosen = [heirOf(plot), ...(lineOf(plot, "timeout")?.servers ?? [])];
   const won = lineOf(plot, "won");
   const results = [
     won?.leader && chosen.includes(won.leader) ? won : undefined,
-    lineOf(plot, "aborted", "members"),
+    lineOf(plot, "aborted", "passedOver", "members"),
     lineOf(plot, "committed", "committedJoint", "committedShort", "inherited", "retried", "mismatch", "expired"),
     lineOf(plot, "readConfirmed", "readLease", "readLocal", "gaveUp"),
     lineOf(plot, "stale"),

@@ -59,7 +59,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   splitVote: ["splitVote"],
   caughtUp: ["snapshot", "gap", "caughtUp"],
   members: ["members"],
-  aborted: ["aborted"],
+  aborted: ["aborted", "passedOver"],
   led: ["noQuorum", "denied", "won"],
   stillLed: ["stillLed"],
 };

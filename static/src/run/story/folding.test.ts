@@ -20,5 +20,7 @@ test("a long story folds routine timeouts first, and never an action, a refused 
   assert.equal(shown("restart! timeout! steppedDown denied campaign won caughtUp"), "restart! timeout! denied won");
   assert.equal(shown("crashLeader! restart! timeout! denied won"), "crashLeader! restart! timeout! denied won");
   assert.equal(shown("write! retry retry won committed"), "write! retry won");
+  assert.equal(shown("write! appended committed campaign steppedDown won"), "write! committed won");
+  assert.equal(shown("event! aborted campaign steppedDown won"), "event! aborted won");
   assert.equal(shown("crashLeader! write! won wonAgain inherited"), "crashLeader! write! wonAgain inherited");
 });

@@ -2,7 +2,10 @@
 
 import type { Line, LineKind } from "./plot";
 
-const [routine, minor, ordinary, major, essential] = [0, 1, 2, 3, 4];
+const [routine, minor, ordinary, major] = [0, 1, 2, 3];
+
+/** Such a line is never folded while the card has room. */
+export const essential = 4;
 
 const priorities: Partial<Record<LineKind, number>> = {
   campaign: routine,
@@ -14,6 +17,8 @@ const priorities: Partial<Record<LineKind, number>> = {
   inherited: essential,
   denied: essential,
   stillLed: essential,
+  aborted: essential,
+  passedOver: essential,
   // The first retry explains why a write is in the logs twice, or late.
   retry: major,
 };
@@ -22,6 +27,10 @@ export function priorityOf(line: Line, all: readonly Line[]): number {
   const { kind, isDeed } = line;
   if (kind === "retry" && line !== all.find((one) => one.kind === kind)) return minor;
   if (kind.startsWith("won") && line === all.filter((one) => one.kind.startsWith("won")).at(-1)) return essential;
+  // After a later election, the headline no longer says what became of the write.
+  const later = all.slice(all.indexOf(line));
+  if (/^(committed|retried|gaveUp)/.test(kind) && later.some((one) => /^(won|steppedDown)/.test(one.kind)))
+    return essential;
   return isDeed ? essential : (priorities[kind] ?? ordinary);
 }
 

@@ -6,7 +6,7 @@ import { lastIndex } from "../logs";
 import { inForce, membership } from "../membership";
 import { connected, isOpen, reach, tally, workingLeader } from "../reach";
 import { splitVote } from "../situation";
-import { lineOf, names, type Plot, type Step, say, sayAgain, serverOf, type Unseating, unsay } from "./plot";
+import { heirOf, lineOf, names, type Plot, type Step, say, sayAgain, serverOf, type Unseating, unsay } from "./plot";
 import { holds, newest } from "./requests";
 
 export function followLeadership(plot: Plot, { event, before, after }: Step): Plot {
@@ -115,7 +115,10 @@ function win(plot: Plot, event: EventOf<"role">, state: State): Plot {
     return sayAgain(unsay(next, "denied", "outvoted", "splitVote", "futile"), { kind: "wonAgain", ...about });
   const first = { ...next, replacedCrash: plot.leaderCrashed };
   if (event.outgoing !== undefined) return say(first, { kind: "wonJoint", ...about });
-  const said = say(first, { kind: "won", have: event.votes?.length, all: event.voters, ...about });
+  const elected = say(first, { kind: "won", have: event.votes?.length, all: event.voters, ...about });
+  const heir = heirOf(plot);
+  const isPassedOver = heir && heir !== server && !lineOf(plot, "aborted");
+  const said = isPassedOver ? say(elected, { kind: "passedOver", server: heir, leader: server, event }) : elected;
   // A rival with an outdated log has its own line.
   const denied = lineOf(plot, "denied")?.servers ?? [];
   const rivals = Object.keys(plot.ran).filter(

@@ -31,6 +31,7 @@ export type LeadershipLine =
   | "outvoted"
   | "stillLed"
   | "aborted"
+  | "passedOver"
   | "splitVote"
   | "won"
   | "wonJoint"

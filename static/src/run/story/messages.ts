@@ -74,13 +74,14 @@ function overtaking(plot: Plot, message: Flight, event: EventOf<"delivered">, st
   const { id, from, to, term, prevLogIndex = 0 } = message;
   const follower = serverOf(state, to);
   if (follower?.status !== "up" || follower.currentTerm !== term || lastIndex(follower) >= prevLogIndex) return plot;
+  // It happens all the time, so it's news only after a change to the network, or if the visitor follows that entry.
+  const isProvoked = plot.lines.some(({ changes }) => changes?.some(([name]) => /latency|reorder/.test(name)));
   const isBehind = (one: Flight): boolean =>
     one.id < id &&
     one.from === from &&
     one.to === to &&
     one.entries?.at(-1)?.index === prevLogIndex &&
     one.dies === undefined &&
-    // Other entries are overtaken all the time, and the visitor isn't following them.
-    (plot.delayed.includes(one.id) || writeIn(plot, one) !== undefined);
+    (isProvoked || plot.delayed.includes(one.id) || writeIn(plot, one)?.attempts.length === 1);
   return state.messages.some(isBehind) ? say(plot, { kind: "overtaken", servers: [to], event }) : plot;
 }

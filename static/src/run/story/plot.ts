@@ -156,7 +156,9 @@ export type Plot = Chapter & {
   /** How many elections each server has lost since the last win or fault, although it could reach a majority. */
   readonly defeats: Readonly<Record<ServerName, number>>;
   /** The working leader that each server last timed out on, and why it heard nothing. */
-  readonly unheard: Readonly<Record<ServerName, { readonly leader: ServerName; readonly how: "lost" | "silent" } | undefined>>;
+  readonly unheard: Readonly<
+    Record<ServerName, { readonly leader: ServerName; readonly how: "lost" | "silent" } | undefined>
+  >;
   readonly trouble: Trouble;
   /** The latest changes of settings that are still in force. */
   readonly settings: readonly Line[];
@@ -196,11 +198,17 @@ export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKi
   return lines.filter(({ kind }) => kinds.includes(kind)).at(-1);
 }
 
+/** The server that the visitor has transferred the leadership to. */
+export function heirOf({ lines }: Plot): ServerName | undefined {
+  return lines.flatMap(({ event, isDeed }) => (isDeed && event.kind === "transfer" ? event.peer : [])).at(-1);
+}
+
 /** Only a flood of actions or writes gets this far. The actions and the latest lines stay. */
 const maxLines = 12;
 
 /** Nothing follows from these lines, so one can move past later lines to include another server. */
-const movable = /^(overwritten|repaired|caughtUp|futile|denied|stillLed|duplicate|appliedTwice|overtaken|nextHeartbeat|replacedMessage)/;
+const movable =
+  /^(overwritten|repaired|caughtUp|futile|denied|stillLed|retry|redirected|readBlocked|duplicate|appliedTwice|overtaken|nextHeartbeat|replacedMessage)/;
 
 /** Adds a line, or extends one that says the same about other servers or writes. The extended line is only true from
  *  now on, so it goes last. Actions at one instant keep the event that starts their story. */
@@ -241,10 +249,12 @@ function isAlike(a: Request, b: Request): boolean {
 
 function canMerge(a: Line, b: Line): boolean {
   const ids = ({ requests = [] }: Line): string => requests.map(({ id }) => id).join();
+  // Two results can share a line only if they answer the same request.
+  const fit = a.result === undefined || a.requests?.every((one) => b.requests?.every((other) => isAlike(one, other)));
   return (
     !["event", "split", "members", "settings", "settingsOf", "violation"].includes(a.kind) &&
     (["kind", "server", "leader", "have", "all", "term", "result"] as const).every((field) => a[field] === b[field]) &&
-    (ids(a) === ids(b) || (a.result === undefined && String(a.servers ?? []) === String(b.servers ?? [])))
+    (ids(a) === ids(b) || (fit === true && String(a.servers ?? []) === String(b.servers ?? [])))
   );
 }
 

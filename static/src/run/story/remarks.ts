@@ -1,11 +1,12 @@
 // Sentences that several endings share. Each function returns nothing if its sentence isn't true or isn't news.
 
 import type { Server, State } from "../../wire/protocol";
+import { baseOf } from "../logs";
 import { inForce, isJoint, leading, membership, ofCluster } from "../membership";
 import { connected, follows, isOpen, reach, tally, wayOut, workingLeader } from "../reach";
 import type { Remark } from "./ending-kinds";
 import { type Claim, lineOf, names, type Plot, type Request } from "./plot";
-import { holds, newest } from "./requests";
+import { carries, entryAt, holds, newest } from "./requests";
 import { needsMajority } from "./safety";
 
 type Said = Claim<Remark> | undefined;
@@ -58,9 +59,8 @@ export function obstacles(state: State): readonly Claim<Remark>[] {
     // With every server running, the picture still shows a leader, so the remark is about that leader.
     if (leader && !both && state.servers.every(({ status }) => status === "up"))
       return [{ kind: "cutOff", server: leader.server, ...reach(state, leader) }];
-    const members = state.servers.map((one) => reach(state, one)).filter(({ all }) => all > 0);
-    const [best] = members.sort((a, b) => b.have - a.have || b.all - a.all);
-    return best ? [...(both ? [both] : []), { kind: "tooFew", have: best.have, all: best.all }] : [];
+    const best = largestSide(state);
+    return best ? [...(both ? [both] : []), { kind: "tooFew", ...best }] : [];
   }
   if (leader?.status !== "up" || reach(state, leader).reached) return [];
   const { server } = leader;
@@ -70,6 +70,31 @@ export function obstacles(state: State): readonly Claim<Remark>[] {
     one === leader || one.status !== "up" || (isOpen(state, server, one.server) && one.leader === server);
   if (!state.servers.every(isHeard) || (leader.options?.checkQuorum ?? state.options.checkQuorum)) return [];
   return [...(both ? [both] : []), { kind: "heard", server }];
+}
+
+/** The most voters that any server reaches. */
+export function largestSide(state: State): { readonly have: number; readonly all: number } | undefined {
+  const members = state.servers.map((one) => reach(state, one)).filter(({ all }) => all > 0);
+  const [best] = members.sort((a, b) => b.have - a.have || b.all - a.all);
+  return best && { have: best.have, all: best.all };
+}
+
+/** That the visitor's membership change went to a leader that was replaced before it could commit the change. */
+export function lapsed(plot: Plot, leader: Server | undefined): Said {
+  const event = lineOf(plot, "add", "remove", "reconfigure")?.event;
+  const [entry] = event?.kind === "append" ? event.entries : [];
+  if (!entry || !leader || plot.isUnsafe || leader.currentTerm <= entry.term || entry.index <= baseOf(leader))
+    return undefined;
+  return entryAt(leader, entry.index)?.term === entry.term ? undefined : { kind: "lapsed", leader: leader.server };
+}
+
+/** That a majority has a write in memory, but not on its disks. */
+export function unsaved(request: Request, state: State, leader: Server): Said {
+  const copies = holders(request, state);
+  const index = leader.log.find((entry) => carries(entry, request))?.index ?? Infinity;
+  const { have, all, reached } = tally(state, leader, (one) => copies.includes(one) && one.disk.lastIndex >= index);
+  const isCopied = copies.includes(leader) && tally(state, leader, (one) => copies.includes(one)).reached;
+  return isCopied && !reached && !state.algorithm ? { kind: "unsaved", have, all, requests: [request] } : undefined;
 }
 
 /** The deadlock of PreVote without CheckQuorum: every majority includes a server that still hears the cut-off leader. */
