@@ -182,6 +182,41 @@ func TestAssignmentRosterAndExports(t *testing.T) {
 	}
 }
 
+func TestTheTeacherPicksTheRostersIDColumn(t *testing.T) {
+	h := newHomework(t, Options{})
+	wantInCanvas := func(row string) {
+		t.Helper()
+		if got := h.get(h.results + "/grades.csv?format=canvas").body; !strings.HasSuffix(got, row+"\r\n") {
+			t.Errorf("got %q, want the row %s", got, row)
+		}
+	}
+	const file = "Name,Email,Phone,UID,Section,Notes\nAnn,ann@example.edu,555-0101,905-123-401,1A,private\n"
+	h.redirect(h.uploadRoster(file))
+	wantInCanvas("Ann,,,ann@example.edu,1A,0")
+	uid := h.find(h.results, `<option value="([^"]*)">UID \(for example, 905-123-401\)`)
+	h.wantText(h.submit(h.results+"/roster", "column", "ZIP"), http.StatusUnprocessableEntity, "ui.assignment.roster.outdated")
+	h.redirect(h.submit(h.results+"/roster", "column", uid))
+	h.redirect(h.submit(h.link, "name", "Ann", "identifier", "905123401"))
+	wantInCanvas("Ann,,905-123-401,ann@example.edu,1A,0")
+	if page := h.get(h.results).body; strings.Contains(page, "555-0101") {
+		t.Error("the question outlasts its answer")
+	}
+
+	h.redirect(h.uploadRoster(file + "Bo,bo@example.edu,555-0102,905-123-402,1B,\n"))
+	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
+
+	h.wantText(h.uploadRoster("Name,PID,Phone\nCy,260003,555-0103\n"), http.StatusUnprocessableEntity, "ui.assignment.roster.ambiguous")
+	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
+	h.redirect(h.submit(h.results+"/roster", "column", "PID"))
+	wantInCanvas("Cy,,260003,260003,,0")
+}
+
+func TestARosterWithoutWhatStudentsEnterGetsAWarning(t *testing.T) {
+	h := newHomework(t, Options{}, "identify", "id")
+	h.redirect(h.uploadRoster("Name,Email\nAnn,ann@example.edu\n"))
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.roster.noIDs")
+}
+
 func TestAssignmentSecretsStayOutOfLogsAndCaches(t *testing.T) {
 	h := newHomework(t, Options{})
 	own := h.redirect(h.submit(h.link, "name", "Ann", "identifier", "1"))

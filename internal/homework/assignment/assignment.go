@@ -152,30 +152,3 @@ func (k Key) ForGrader() Key { return graderKey(k.hash()) }
 func graderKey(keyHash string) Key {
 	return Key(keyHash[:min(len(keyHash), 12)] + "-" + Key("grader " + keyHash).hash()[:26])
 }
-
-// Roster is the teacher's class list. It is empty if the teacher hasn't uploaded one.
-type Roster []gradebook.Person
-
-// index maps the match key of each identifier to a position in the roster.
-func (r Roster) index() map[string]int {
-	index := map[string]int{}
-	for i, person := range r {
-		for _, identifier := range person.Identifiers() {
-			index[gradebook.MatchKey(identifier)] = i
-		}
-	}
-	return index
-}
-
-// matchKeys returns the match keys of all identifiers of the person who has this one, and whether the roster lists them.
-func (r Roster) matchKeys(identifier string) (keys []string, listed bool) {
-	key := gradebook.MatchKey(identifier)
-	i, listed := r.index()[key]
-	if !listed {
-		return []string{key}, false
-	}
-	for _, alias := range r[i].Identifiers() {
-		keys = append(keys, gradebook.MatchKey(alias))
-	}
-	return keys, true
-}

@@ -210,7 +210,7 @@ func TestLateGoalsCountOnlyAfterAnExtension(t *testing.T) {
 func TestRosterNamesTheRows(t *testing.T) {
 	c := newClass(t, records.InMemory(quiet), time.Time{})
 	roster := Roster{{Name: "Zed", ID: "2"}, {Name: "Éva", ID: "1", Email: "eva@example.edu"}}
-	c.must(c.SetRoster(t.Context(), c.key.ID(), roster))
+	c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: roster}))
 	code := c.join("eva", "eva@example.edu")
 	c.solve(code, 0, "")
 	for identifier, want := range map[string]error{"1": ErrTaken, "2": nil, "3": ErrNotOnRoster} {
@@ -223,6 +223,42 @@ func TestRosterNamesTheRows(t *testing.T) {
 	want := []gradebook.Grade{{Person: roster[1], Grade: c.entry(code).Score.Grade()}, {Person: roster[0]}}
 	if !slices.Equal(r.Grades(), want) || len(r.Rows) != 3 || !r.Rows[1].Unlisted {
 		t.Errorf("got grades %+v from %d rows, want %+v", r.Grades(), len(r.Rows), want)
+	}
+}
+
+func TestAnIDMatchesHoweverItIsPunctuated(t *testing.T) {
+	c := newClass(t, records.InMemory(quiet), time.Time{})
+	code := c.join("ann", "905123401") // before the upload
+	c.solve(code, 0, "")
+	roster := Roster{{Name: "Ann", ID: "905-123-401"}, {Name: "Bo", ID: "1-23"}, {Name: "Cy", ID: "12-3"}, {Name: "Di", ID: "077"}, {Name: "Jo", Login: "j.li"}}
+	c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: roster}))
+	c.join("Bo", "1-23")
+	for identifier, want := range map[string]error{
+		"905.123.401": ErrTaken, "905-123-401": ErrTaken, "1-23": ErrTaken, "12-3": nil, "123": ErrNotOnRoster, "0-77": nil, "jli": ErrNotOnRoster,
+	} {
+		if err := c.CheckIdentifier(t.Context(), c.current(), identifier); !errors.Is(err, want) {
+			t.Errorf("%s: got %v, want %v", identifier, err, want)
+		}
+	}
+	r := c.results()
+	if want := (gradebook.Grade{Person: roster[0], Grade: c.entry(code).Score.Grade()}); len(r.Rows) != len(roster) || r.Grades()[0] != want || want.Grade == 0 {
+		t.Errorf("got %+v, want %+v first", r.Grades(), want)
+	}
+}
+
+func TestOnCorrectnessTheEntryWithTheRostersSpellingKeepsCounting(t *testing.T) {
+	a, index := &Assignment{}, Roster{{ID: "905-123-401"}}.index()
+	a.Grading.Correctness = true
+	abandoned := Entry{Student: Student{Identifier: "905123401", Joined: time.Unix(1, 0)}}
+	graded := Entry{Student: Student{Identifier: "905-123-401", Joined: time.Unix(2, 0)}}
+	for _, entries := range [][]Entry{{abandoned, graded}, {graded, abandoned}} {
+		var row Row
+		for _, e := range entries {
+			row.add(a, index, e)
+		}
+		if row.Best.Identifier != graded.Identifier {
+			t.Errorf("the entry of %s counts", row.Best.Identifier)
+		}
 	}
 }
 
@@ -271,7 +307,7 @@ func TestDeleteLeavesNothing(t *testing.T) {
 	for _, interrupted := range []bool{false, true} {
 		c := newClass(t, records.InMemory(quiet), time.Time{})
 		id := c.key.ID()
-		c.must(c.SetRoster(t.Context(), id, Roster{{ID: "1"}}))
+		c.must(c.SetRoster(t.Context(), id, gradebook.Sheet{People: Roster{{ID: "1"}}}))
 		phone, laptop := c.join("Ann", "1"), c.join("Ann", "1")
 		c.solve(phone, 0, "")
 		c.must(c.Merge(t.Context(), c.current(), c.entry(phone).Learner, c.entry(laptop).Learner))

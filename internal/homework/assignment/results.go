@@ -178,6 +178,8 @@ type Results struct {
 	Rows    []Row            // sorted by name
 	Roster  Roster
 	Skipped []gradebook.SkippedRow // in the file that the roster came from
+	// Candidates are the columns of the latest file that the teacher has yet to decide on.
+	Candidates []gradebook.Candidate
 	// RosterDamaged is set if there was a roster, but it can't be read.
 	RosterDamaged bool
 	Expires       time.Time
@@ -188,7 +190,11 @@ func (s *Store) newResults(ctx context.Context, a *Assignment, lessons []*lesson
 	if errors.Is(err, records.ErrDamaged) {
 		return &Results{Lessons: lessons, RosterDamaged: true}, nil
 	}
-	return &Results{Lessons: lessons, Roster: roster.People, Skipped: roster.Skipped}, err
+	r := &Results{Lessons: lessons, Roster: roster.People, Skipped: roster.Skipped}
+	if roster.Question != nil {
+		r.Candidates = roster.Question.Candidates
+	}
+	return r, err
 }
 
 // Results grades all students. lessons are those of the assignment's lessons that still exist. Names are sorted as in the
@@ -215,17 +221,19 @@ func (s *Store) Results(ctx context.Context, a *Assignment, lessons []*lesson.Le
 	for _, person := range r.Roster {
 		r.Rows = append(r.Rows, Row{Person: person, Best: absent})
 	}
-	index := r.Roster.index()
+	index, others := r.Roster.index(), map[string]int{}
 	for _, e := range entries {
 		if e == nil {
 			continue
 		}
-		key := a.matchKey(e.Student)
-		if _, known := index[key]; !known {
-			index[key] = len(r.Rows)
-			r.Rows = append(r.Rows, Row{Unlisted: len(r.Roster) > 0})
+		i, known := index.find(e.Identifier)
+		if key := a.matchKey(e.Student); !known || a.Platform {
+			if i, known = others[key]; !known {
+				i, others[key] = len(r.Rows), len(r.Rows)
+				r.Rows = append(r.Rows, Row{Unlisted: len(r.Roster) > 0})
+			}
 		}
-		r.Rows[index[key]].add(a, *e)
+		r.Rows[i].add(a, index, *e)
 	}
 	for i := range r.Rows {
 		row := &r.Rows[i]
@@ -257,10 +265,11 @@ func (s *Store) ResultsOf(ctx context.Context, a *Assignment, lessons []*lesson.
 	if own == nil {
 		return nil, ErrNoStudent
 	}
-	keys, listed := r.Roster.matchKeys(student.Identifier)
+	index := r.Roster.index()
+	_, listed := index.find(student.Identifier)
 	var namesakes []Student
 	for _, other := range a.Students {
-		if other.Learner != id && !a.Platform && len(namesakes) < maxNamesakes && slices.Contains(keys, gradebook.MatchKey(other.Identifier)) {
+		if other.Learner != id && !a.Platform && len(namesakes) < maxNamesakes && index.same(student.Identifier, other.Identifier, gradebook.MatchKey) {
 			namesakes = append(namesakes, other)
 		}
 	}
@@ -272,7 +281,7 @@ func (s *Store) ResultsOf(ctx context.Context, a *Assignment, lessons []*lesson.
 	r.Rows = []Row{{Person: gradebook.NewPerson(student.Name, student.Identifier), Unlisted: len(r.Roster) > 0 && !listed}}
 	for _, e := range append(entries, own) {
 		if e != nil {
-			r.Rows[0].add(a, *e)
+			r.Rows[0].add(a, index, *e)
 		}
 	}
 	return r, nil
@@ -286,7 +295,7 @@ func (a *Assignment) matchKey(s Student) string {
 	return gradebook.MatchKey(s.Identifier)
 }
 
-func (r *Row) add(a *Assignment, e Entry) {
+func (r *Row) add(a *Assignment, index rosterIndex, e Entry) {
 	// Excused goals can give two entries different totals, so the grade comes first.
 	better := cmp.Or(
 		cmp.Compare(e.Score.Grade(), r.Best.Score.Grade()), cmp.Compare(e.Score.Reached, r.Best.Score.Reached),
@@ -294,6 +303,10 @@ func (r *Row) add(a *Assignment, e Entry) {
 	) > 0
 	if a.Grading.Correctness {
 		better = e.Joined.Before(r.Best.Joined)
+		// Earlier versions told a student with other punctuation that the ID wasn't on the roster, and graded their next entry.
+		if respelled := index.isRespelled(r.Best.Identifier); respelled != index.isRespelled(e.Identifier) {
+			better = respelled
+		}
 	}
 	if better || len(r.Entries) == 0 {
 		r.Best = e

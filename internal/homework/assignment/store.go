@@ -54,9 +54,8 @@ type storedAssignment struct {
 }
 
 type storedRoster struct {
-	Version int                    `json:"version"`
-	People  Roster                 `json:"people"`
-	Skipped []gradebook.SkippedRow `json:"skipped,omitempty"`
+	Version int `json:"version"`
+	gradebook.Sheet
 }
 
 // Store holds assignments. It is safe for concurrent use, also by several servers that share their records.
@@ -241,6 +240,12 @@ func (s *Store) Roster(ctx context.Context, id string) (Roster, error) {
 	return stored.People, err
 }
 
+// Sheet returns the roster with what else is known of its file.
+func (s *Store) Sheet(ctx context.Context, id string) (gradebook.Sheet, error) {
+	stored, err := s.loadRoster(ctx, id)
+	return stored.Sheet, err
+}
+
 func (s *Store) loadRoster(ctx context.Context, id string) (stored storedRoster, err error) {
 	r, err := s.records.Get(ctx, rosterKey(id))
 	if errors.Is(err, records.ErrNotFound) {
@@ -252,15 +257,19 @@ func (s *Store) loadRoster(ctx context.Context, id string) (stored storedRoster,
 	return stored, err
 }
 
-// SetRoster replaces an assignment's roster, along with the rows of its file that were skipped. An empty roster removes it.
-func (s *Store) SetRoster(ctx context.Context, id string, roster Roster, skipped ...gradebook.SkippedRow) error {
-	if len(roster) == 0 { // without a write, so that it works in a full store
+// SetRoster replaces an assignment's roster. An empty sheet removes it.
+func (s *Store) SetRoster(ctx context.Context, id string, sheet gradebook.Sheet) error {
+	if len(sheet.People) == 0 && sheet.Question == nil { // without a write, so that it works in a full store
 		return s.records.Delete(ctx, rosterKey(id))
 	}
 	if err := s.update(ctx, id, func(*storedAssignment) error { return nil }); err != nil {
 		return err
 	}
-	value, err := json.Marshal(storedRoster{firstVersion, roster, skipped})
+	value, err := json.Marshal(storedRoster{firstVersion, sheet})
+	if len(value) > records.MaxValue && sheet.Question != nil { // the teacher can still rename the column
+		sheet.Question = &gradebook.Question{Candidates: sheet.Question.Candidates}
+		value, err = json.Marshal(storedRoster{firstVersion, sheet})
+	}
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"raftplayground/internal/homework/gradebook"
@@ -16,22 +17,38 @@ const maxRemoved = 500
 
 // CheckIdentifier returns ErrNotOnRoster or ErrTaken if a student who joins with this identifier is probably making a mistake.
 func (s *Store) CheckIdentifier(ctx context.Context, a *Assignment, identifier string) error {
-	roster, err := s.Roster(ctx, a.ID)
-	if err != nil && !errors.Is(err, records.ErrDamaged) {
+	index, err := s.rosterIndex(ctx, a.ID)
+	if err != nil {
 		return err
 	}
-	keys, listed := roster.matchKeys(identifier)
+	_, listed := index.find(identifier)
 	switch {
-	case len(roster) > 0 && !listed:
+	case len(index.exact) > 0 && !listed:
 		return ErrNotOnRoster
-	case a.hasJoined(keys...):
+	case slices.ContainsFunc(a.Students, func(other Student) bool { return index.same(identifier, other.Identifier, gradebook.LooseKey) }):
 		return ErrTaken
 	}
 	return nil
 }
 
-func (a *Assignment) hasJoined(matchKeys ...string) bool {
-	return slices.ContainsFunc(a.Students, func(s Student) bool { return slices.Contains(matchKeys, gradebook.MatchKey(s.Identifier)) })
+// rosterIndex treats a damaged roster as none, so that students can still join.
+func (s *Store) rosterIndex(ctx context.Context, id string) (rosterIndex, error) {
+	roster, err := s.Roster(ctx, id)
+	if errors.Is(err, records.ErrDamaged) {
+		err = nil
+	}
+	return roster.index(), err
+}
+
+// hasJoined is stricter than CheckIdentifier, because the student can't overrule it. Without a roster to tell, IDs that differ
+// in punctuation are one person's only under the same name.
+func (a *Assignment) hasJoined(index rosterIndex, name, identifier string) bool {
+	return slices.ContainsFunc(a.Students, func(other Student) bool {
+		if strings.EqualFold(other.Name, name) {
+			return index.same(identifier, other.Identifier, gradebook.LooseKey)
+		}
+		return index.same(identifier, other.Identifier, gradebook.MatchKey)
+	})
 }
 
 // Join adds a student with no work, and returns their personal code. If the assignment is graded on correctness, a typed identifier
@@ -47,10 +64,11 @@ func (s *Store) Join(ctx context.Context, id, name, identifier string) (learner.
 			return nil
 		}
 		if graded && !a.Platform {
-			if err := s.CheckIdentifier(ctx, &a.Assignment, identifier); err != nil && !errors.Is(err, ErrNotOnRoster) {
+			index, err := s.rosterIndex(ctx, id)
+			if err != nil {
 				return err
 			}
-			if a.hasJoined(gradebook.MatchKey(identifier)) {
+			if a.hasJoined(index, name, identifier) {
 				return ErrTaken
 			}
 		}
@@ -137,10 +155,14 @@ func (s *Store) Adopt(ctx context.Context, a *Assignment, own, other learner.Cod
 	if err != nil {
 		return err
 	}
+	index, err := s.rosterIndex(ctx, a.ID)
+	if err != nil {
+		return err
+	}
 	switch second := a.Student(source.ID); {
 	case second == nil || second == student:
 		return s.learners.Adopt(ctx, work, other, a.Lessons)
-	case gradebook.MatchKey(second.Identifier) == gradebook.MatchKey(student.Identifier):
+	case index.same(second.Identifier, student.Identifier, gradebook.LooseKey):
 		return s.Merge(ctx, a, student.Learner, second.Learner)
 	}
 	return ErrClassmate

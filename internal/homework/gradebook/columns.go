@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -10,7 +9,6 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"raftplayground/internal/budget"
 	"raftplayground/internal/text/spreadsheet"
 )
 
@@ -80,6 +78,11 @@ func (c columns) cell(row spreadsheet.Row, f field) string {
 	return ""
 }
 
+func (c columns) has(f field) bool {
+	_, ok := c[f]
+	return ok
+}
+
 // identify reports whether a column identifies students.
 func (c columns) identify() bool {
 	for f := range c {
@@ -110,13 +113,25 @@ func headerOf(row spreadsheet.Row) columns {
 			}
 		}
 	}
+	// Half of a name implies the other half, under a heading such as "Preferred/First Name".
+	for f, other := range map[field]field{givenName: familyName, familyName: givenName} {
+		if column := slices.IndexFunc(keys, nameHalves[f].MatchString); column >= 0 && c.has(other) && !c.has(f) && !c.has(fullName) {
+			c[f] = column
+		}
+	}
 	return c
+}
+
+var nameHalves = map[field]*regexp.Regexp{
+	givenName:  regexp.MustCompile(`firstname|givenname|forename|preferredname`),
+	familyName: regexp.MustCompile(`lastname|familyname|surname`),
 }
 
 // maxTitleRows is how many rows may come before the header.
 const maxTitleRows = 20
 
-// findColumns returns the columns of a roster and the index of its first header, or -1 if it has none.
+// findColumns returns the columns of a roster and the index of its first header, or -1 if it has none. If no heading names
+// an identifier, the columns have none.
 func findColumns(rows []spreadsheet.Row) (columns, int) {
 	var best columns
 	header := -1
@@ -129,10 +144,16 @@ func findColumns(rows []spreadsheet.Row) (columns, int) {
 	if best != nil {
 		return best, header
 	}
-	if len(rows) > 1 && !slices.ContainsFunc(rows[0].Cells, func(cell string) bool { return kindOf(cell) != fullName }) {
+	for i, row := range rows[:min(len(rows)-1, maxTitleRows)] {
+		if c := headerOf(row); (c.has(fullName) || c.has(givenName) && c.has(familyName)) && !(columns{}).misreads(rows, i) {
+			header = i
+			break
+		}
+	}
+	if header < 0 && len(rows) > 1 && !slices.ContainsFunc(rows[0].Cells, func(cell string) bool { return kindOf(cell) != fullName }) {
 		header = 0 // with unknown words
 	}
-	return guessColumns(rows[header+1:]), header
+	return nameColumns(rows, header), header
 }
 
 // misreads reports whether the row that seems to name these columns is a student, such as one whose name is Sid or whose
@@ -154,12 +175,12 @@ func (c columns) misreads(rows []spreadsheet.Row, i int) bool {
 	return idLikeNeighbors
 }
 
-// maxGuessedRows is how many rows guessColumns looks at.
-const maxGuessedRows = 200
+// maxSampledRows is how many rows decide what a column contains.
+const maxSampledRows = 200
 
-// guessColumns classifies columns by their contents. It finds none if more than one could hold the student IDs.
-func guessColumns(rows []spreadsheet.Row) columns {
-	rows = rows[:min(len(rows), maxGuessedRows)]
+// columnsByKind lists the columns in which most rows have a value of each kind: see kindOf.
+func columnsByKind(rows []spreadsheet.Row) map[field][]int {
+	rows = rows[:min(len(rows), maxSampledRows)]
 	found := map[field][]int{}
 	width := 0
 	for _, row := range rows {
@@ -178,67 +199,27 @@ func guessColumns(rows []spreadsheet.Row) columns {
 			}
 		}
 	}
-	c := columns{}
-	if len(found[studentID]) > 1 {
-		return c
+	return found
+}
+
+// nameColumns finds the names in a table whose header, if it has one, names no identifier.
+func nameColumns(rows []spreadsheet.Row, header int) columns {
+	words, c := columnsByKind(rows[header+1:])[fullName], columns{}
+	if header >= 0 {
+		c = headerOf(rows[header])
+		// "Student" may head the IDs.
+		maps.DeleteFunc(c, func(f field, column int) bool {
+			return f < fullName || f > familyName || !slices.Contains(words, column)
+		})
 	}
-	for f, candidates := range found {
-		c[f] = candidates[0]
-	}
-	if names := found[fullName]; len(names) == 2 && names[1] == names[0]+1 {
-		c[givenName], c[familyName] = names[0], names[1]
-		delete(c, fullName)
+	switch {
+	case len(c) > 0:
+	case len(words) == 2 && words[1] == words[0]+1:
+		c[givenName], c[familyName] = words[0], words[1]
+	case len(words) > 0:
+		c[fullName] = words[0]
 	}
 	return c
-}
-
-// complete adds the columns of what students may enter that the header, rows[0], has under unknown headings. It finds them by
-// their values, and returns their headings.
-func (c columns) complete(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (guessed []string, err error) {
-	header, rows := rows[0], rows[1:min(len(rows), maxGuessedRows)]
-	for _, f := range []field{studentID, email} {
-		if _, named := c[f]; named || f == studentID && !entered.ID || f == email && !entered.Email {
-			continue
-		}
-		var names []string
-		taken := slices.Collect(maps.Values(c))
-		for column, heading := range header.Cells {
-			if !slices.Contains(taken, column) && meter.Err() == nil && c.identifiesBy(meter, f, column, rows) {
-				c[f], names = column, append(names, heading)
-			}
-		}
-		if len(names) > 1 {
-			return nil, rowError(FaultAmbiguous, header, strings.Join(names, ", "))
-		}
-		guessed = append(guessed, names...)
-	}
-	return guessed, nil
-}
-
-// notAnID matches row numbers, scores and dates.
-var notAnID = regexp.MustCompile(`^(.{0,3}|\d+[.,]\d+%?|\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}\b.*)$`)
-
-// identifiesBy reports whether most students have a value of this kind in the column, and hardly any two have the same.
-func (c columns) identifiesBy(meter *budget.Meter, f field, column int, rows []spreadsheet.Row) bool {
-	students, having, values := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	for _, row := range rows {
-		student := cmp.Or(c.cell(row, email), c.cell(row, studentID), c.cell(row, login), c.cell(row, canvasID))
-		cell := row.Cell(column)
-		if meter.Spend(1); student == "" || len(cell) > MaxIdentifier {
-			continue
-		}
-		if students[student] = true; kindOf(cell) != f {
-			continue
-		}
-		meter.Spend(budget.Units(20 + 5*len(cell)))
-		cell = unformatted(cell)
-		if exponent.MatchString(cell) { // rounded IDs look alike, and are rejected with the reason later
-			having[student], values[student] = true, true
-		} else if _, valid := CleanIdentifier(cell); valid && !notAnID.MatchString(cell) && !strings.Contains(cell, " ") {
-			having[student], values[cell] = true, true
-		}
-	}
-	return 2*len(having) > len(students) && 10*len(values) >= 9*len(having)
 }
 
 func kindOf(cell string) field {

@@ -79,7 +79,7 @@ func WriteCanvas(w io.Writer, title string, grades []Grade) error {
 		login := cmp.Or(g.Login, g.Email, g.ID) // schools use either for signing in
 		rows = append(rows, []any{
 			ordinaryInCanvas(cmp.Or(g.Name, login)), spreadsheet.Key(g.CanvasID), spreadsheet.Key(g.ID), spreadsheet.Key(login),
-			g.Section, g.cell(),
+			spreadsheet.Key(g.Section), g.cell(),
 		})
 	}
 	return spreadsheet.Write(w, ',', rows)

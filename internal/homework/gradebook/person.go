@@ -96,6 +96,20 @@ func MatchKey(identifier string) string {
 	return strings.ToLower(identifier)
 }
 
+// LooseKey is MatchKey without an ID's punctuation, so that 905-123-401 matches 905123401. Different people can have the same one.
+// Addresses and usernames without a digit keep theirs, because j.li and jli are often two people.
+func LooseKey(identifier string) string {
+	if strings.Contains(identifier, "@") || !hasDigit(identifier) {
+		return MatchKey(identifier)
+	}
+	return MatchKey(strings.Map(func(r rune) rune {
+		if unicode.IsPunct(r) {
+			return -1
+		}
+		return r
+	}, identifier))
+}
+
 // compileLater is for patterns with Unicode classes, which would slow down the start of an exported site's engine.
 func compileLater(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,9 +30,7 @@ const (
 	FaultQuote      Fault = "quote"      // a quotation mark that isn't closed
 	FaultEmpty      Fault = "empty"      // no people
 	FaultColumns    Fault = "columns"    // no column of IDs or email addresses
-	FaultNoIDs      Fault = "noIDs"      // students must enter an ID, and the roster has none
-	FaultNoEmails   Fault = "noEmails"   // likewise for email addresses
-	FaultAmbiguous  Fault = "ambiguous"  // several columns with unknown headings could be what students enter
+	FaultAmbiguous  Fault = "ambiguous"  // only the teacher can tell which of several columns identifies the students
 	FaultMissing    Fault = "missing"    // a person without an identifier
 	FaultIdentifier Fault = "identifier" // a value that is neither an ID nor an email address
 	FaultRounded    Fault = "rounded"    // an ID that a spreadsheet has rounded
@@ -56,14 +55,60 @@ func rowError(fault Fault, row spreadsheet.Row, value string) error {
 // Entered says what students may enter to identify themselves.
 type Entered struct{ ID, Email bool }
 
+func (e Entered) allows(isEmail bool) bool { return isEmail && e.Email || !isEmail && e.ID }
+
+// Finds reports whether students can enter any of the identifiers of these people.
+func (e Entered) Finds(people []Person) bool {
+	return slices.ContainsFunc(people, func(p Person) bool {
+		return slices.ContainsFunc(p.Identifiers(), func(id string) bool { return e.allows(IsEmail(id)) })
+	})
+}
+
+// Sheet is what a class list contains. Every row but the header is either among the people or among the skipped rows.
+type Sheet struct {
+	People  []Person     `json:"people"`
+	Skipped []SkippedRow `json:"skipped,omitempty"`
+	// Question is nil unless there are columns that the teacher has yet to decide on.
+	Question *Question `json:"question,omitempty"`
+	Picked   Headings  `json:"picked,omitzero"`
+}
+
 // ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
-// addresses. It must have something that students may enter. Every row but the header is either among the people or among the
-// skipped rows. The work is charged to the budget in ctx. An error is a *RosterError, unless ctx has ended.
-func ReadRoster(ctx context.Context, raw []byte, entered Entered) (people []Person, skipped []SkippedRow, err error) {
+// addresses. picked is from the list's previous version. The work is charged to the budget in ctx. An error is a *RosterError,
+// unless ctx has ended. With FaultAmbiguous, the sheet has a question.
+func ReadRoster(ctx context.Context, raw []byte, entered Entered, picked Headings) (Sheet, error) {
 	rows, err := spreadsheet.Read(ctx, raw, "姓名", "学号", "邮箱", "邮件")
-	if err == nil {
-		people, skipped, err = readPeople(budget.From(ctx), rows, entered)
+	if err == nil && len(rows) == 0 {
+		err = &RosterError{Fault: FaultEmpty}
 	}
+	if err != nil {
+		return Sheet{}, asRosterError(err)
+	}
+	sheet, err := tableOf(unfolded(rows)).read(budget.From(ctx), entered, picked)
+	if err != nil && markup.MatchString(rows[0].Cell(0)) {
+		return Sheet{}, &RosterError{Fault: FaultFormat}
+	}
+	return sheet, asRosterError(err)
+}
+
+// markup matches the start of the HTML and XML that some registrars' systems save as XLS.
+var markup = regexp.MustCompile(`^<([!?]|\w+[ >]|\w+$)`)
+
+// Answer reads the file again with the candidates that have these column numbers. It fails like ReadRoster.
+func (q *Question) Answer(ctx context.Context, chosen ...int) (Sheet, error) {
+	candidates := using(q.Candidates, func(c Candidate) bool { return slices.Contains(chosen, c.Column) })
+	sheet, err := tableOf(q.Rows).readWith(budget.From(ctx), candidates)
+	for _, c := range candidates {
+		if c.Used && c.Email {
+			sheet.Picked.Email = c.Heading
+		} else if c.Used {
+			sheet.Picked.ID = c.Heading
+		}
+	}
+	return sheet, asRosterError(err)
+}
+
+func asRosterError(err error) error {
 	var quote *spreadsheet.QuoteError
 	switch {
 	case errors.Is(err, spreadsheet.ErrEncoding):
@@ -75,17 +120,70 @@ func ReadRoster(ctx context.Context, raw []byte, entered Entered) (people []Pers
 	case errors.As(err, &quote):
 		err = &RosterError{Fault: FaultQuote, Row: quote.Row}
 	}
-	return people, skipped, err
+	return err
 }
 
-func readPeople(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (people []Person, skipped []SkippedRow, err error) {
-	if len(rows) == 0 {
-		return nil, nil, &RosterError{Fault: FaultEmpty}
+func tableOf(rows []spreadsheet.Row) table {
+	named, header := findColumns(rows)
+	return table{rows, header, named}
+}
+
+func using(candidates []Candidate, isUsed func(Candidate) bool) []Candidate {
+	candidates = slices.Clone(candidates)
+	for i, c := range candidates {
+		candidates[i].Used = isUsed(c)
 	}
-	entries, err := classify(meter, unfolded(rows), entered)
+	return candidates
+}
+
+// read uses a candidate only if the teacher has picked it before, or if students could otherwise enter nothing that the roster has.
+func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (sheet Sheet, err error) {
+	wasPicked := func(c Candidate) bool {
+		return c.Heading != "" && (c.Email && c.Heading == picked.Email || !c.Email && c.Heading == picked.ID)
+	}
+	candidates := using(t.candidates(meter, entered), wasPicked)
+	attempts := [][]Candidate{candidates}
+	if !slices.ContainsFunc(candidates, wasPicked) && !t.suffices(entered) {
+		attempts = nil
+		for _, guess := range t.guesses(candidates, entered) {
+			attempts = append(attempts, using(candidates, func(c Candidate) bool { return c == guess }))
+		}
+		attempts = append(attempts, candidates)
+	}
+	for i, attempt := range attempts {
+		next, failure := t.readWith(meter, attempt)
+		if i == 0 || failure == nil {
+			sheet, candidates, err = next, attempt, failure
+		}
+		if failure == nil {
+			break
+		}
+	}
+	if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultColumns && len(candidates) > 0 {
+		err = &RosterError{Fault: FaultAmbiguous}
+	} else if err != nil {
+		return Sheet{}, err
+	}
+	sheet.Picked = picked
+	// A column that students can't enter is worth a question only if the roster depends on it.
+	candidates = slices.DeleteFunc(candidates, func(c Candidate) bool { return err == nil && !c.Used && !entered.allows(c.Email) })
+	if len(candidates) > 0 {
+		sheet.Question = &Question{candidates, t.needed(candidates, sheet.Skipped)}
+	}
+	return sheet, cmp.Or(meter.Err(), err)
+}
+
+// readWith reads the named columns and the candidates that are marked as used.
+func (t table) readWith(meter *budget.Meter, candidates []Candidate) (Sheet, error) {
+	if !t.named.identify() && !slices.ContainsFunc(candidates, func(c Candidate) bool { return c.Used }) {
+		return Sheet{}, &RosterError{Fault: FaultColumns}
+	}
+	entries, err := t.classify(meter, candidates)
 	if err != nil {
-		return nil, nil, err
+		return Sheet{}, err
 	}
+	var people []Person
+	var skipped []SkippedRow
 	seen := map[string]Person{}
 	for _, e := range entries {
 		if e.skip == "" && seen[MatchKey(e.person.Identifiers()[0])].sameAs(e.person) { // listed once for each section
@@ -97,7 +195,7 @@ func readPeople(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (p
 		}
 		for _, identifier := range e.person.Identifiers() {
 			if other, taken := seen[MatchKey(identifier)]; taken && other != e.person {
-				return nil, nil, rowError(FaultDuplicate, e.row, identifier)
+				return Sheet{}, rowError(FaultDuplicate, e.row, identifier)
 			}
 			seen[MatchKey(identifier)] = e.person
 		}
@@ -105,19 +203,11 @@ func readPeople(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (p
 	}
 	switch {
 	case len(people) == 0:
-		return nil, nil, &RosterError{Fault: FaultEmpty}
+		return Sheet{}, &RosterError{Fault: FaultEmpty}
 	case len(people) > MaxRoster:
-		return nil, nil, &RosterError{Fault: FaultTooLarge}
-	case !entered.Email && !anyIdentifier(people, func(id string) bool { return !IsEmail(id) }):
-		return nil, nil, &RosterError{Fault: FaultNoIDs}
-	case !entered.ID && !anyIdentifier(people, IsEmail):
-		return nil, nil, &RosterError{Fault: FaultNoEmails}
+		return Sheet{}, &RosterError{Fault: FaultTooLarge}
 	}
-	return people, skipped, nil
-}
-
-func anyIdentifier(people []Person, matches func(string) bool) bool {
-	return slices.ContainsFunc(people, func(p Person) bool { return slices.ContainsFunc(p.Identifiers(), matches) })
+	return Sheet{People: people, Skipped: skipped}, nil
 }
 
 // unfolded gives each address its own row if the file is one line of them, as copied from a mail program.

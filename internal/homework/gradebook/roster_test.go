@@ -70,6 +70,7 @@ func TestReadRoster(t *testing.T) {
 		"Windows-1252":            {encoded(t, charmap.Windows1252, "Vorname;Nachname;Matrikelnummer;E-Mail\nZoë;Müller;007;zoe@example.edu"), both[:1]},
 		"Chinese Excel":           {encoded(t, simplifiedchinese.GBK, "序号,学号,姓名,邮箱\r\n1,202301020304,王芳,wang@example.edu\r\n"), both[1:]},
 		"only addresses":          {"zoe@example.edu\nWang <wang@example.edu>", []Person{{Email: zoe.Email}, {Email: wang.Email}}},
+		"preferred name":          {"Last Name,Preferred/First Name,Student ID,Email\nMüller,Zoë,007,zoe@example.edu\n", both[:1]},
 		"commas in names":         {"Name;ID\nMüller, Zoë;007\n", []Person{{Name: "Müller, Zoë", ID: "007"}}},
 		"Moodle": {
 			`"First name","Last name","ID number",Institution,Department,"Email address","Course total (Real)"` +
@@ -81,7 +82,15 @@ func TestReadRoster(t *testing.T) {
 			[]Person{{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}},
 		},
 	} {
-		if got, _, err := ReadRoster(t.Context(), []byte(test.file), either); err != nil || !slices.Equal(got, test.want) {
+		sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Headings{})
+		if sheet.Question != nil { // these files have no unrelated column
+			var all []int
+			for _, c := range sheet.Question.Candidates {
+				all = append(all, c.Column)
+			}
+			sheet, err = sheet.Question.Answer(t.Context(), all...)
+		}
+		if got := sheet.People; err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %+v, %v; want %+v", name, got, err, test.want)
 		}
 	}
@@ -99,7 +108,8 @@ func TestReadRosterRejects(t *testing.T) {
 		"nothing":           {" \n", RosterError{Fault: FaultEmpty}},
 		"only a header":     {"Name,Email\n", RosterError{Fault: FaultEmpty}},
 		"only names":        {"Name\nAnn\nBo\n", RosterError{Fault: FaultColumns}},
-		"two number fields": {"1,1001,Ann\n2,1002,Bo\n", RosterError{Fault: FaultColumns}},
+		"two number fields": {"5001,1001,Ann\n5002,1002,Bo\n", RosterError{Fault: FaultAmbiguous}},
+		"HTML saved as XLS": {"<!DOCTYPE html><html><table>\n<tr><td>Ann</td><td>1001</td></tr>\n<tr><td>Bo</td><td>1002</td></tr>", RosterError{Fault: FaultFormat}},
 		"rounded ID":        {"Name,ID\nAnn,2.02301E+11\n", RosterError{FaultRounded, 2, "2.02301E+11"}},
 		"shared ID":         {"Name,ID\nAnn,007\n\nBo,7\n", RosterError{FaultDuplicate, 4, "7"}},
 		"no ID":             {"Name,ID\nAnn,1\nBo,\n", RosterError{FaultMissing, 3, "Bo"}},
@@ -114,46 +124,67 @@ func TestReadRosterRejects(t *testing.T) {
 		"too many":          {crowd.String(), RosterError{Fault: FaultTooLarge}},
 	} {
 		var got *RosterError
-		if people, _, err := ReadRoster(t.Context(), []byte(test.file), either); !errors.As(err, &got) || *got != test.want {
-			t.Errorf("%s: got %d people, %v; want %v", name, len(people), err, &test.want)
+		if sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Headings{}); !errors.As(err, &got) || *got != test.want {
+			t.Errorf("%s: got %d people, %v; want %v", name, len(sheet.People), err, &test.want)
 		}
 	}
 }
 
-func TestARosterNeverSilentlyLosesWhatStudentsEnter(t *testing.T) {
+// describe lists each person's identifiers, the skipped rows, the candidates (with ! if used and ? if not), and the fault.
+func describe(sheet Sheet, err error) string {
+	var got []string
+	for _, p := range sheet.People {
+		got = append(got, strings.Join(p.Identifiers(), "+"))
+	}
+	for _, s := range sheet.Skipped {
+		got = append(got, fmt.Sprintf("%s@%d", s.Reason, s.Row))
+	}
+	if sheet.Question != nil {
+		for _, c := range sheet.Question.Candidates {
+			got = append(got, c.Value()+map[bool]string{true: "!", false: "?"}[c.Used])
+		}
+	}
+	if refused, ok := errors.AsType[*RosterError](err); ok {
+		got = append(got, string(refused.Fault))
+	}
+	return strings.Join(got, " ")
+}
+
+func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 	id, email := Entered{ID: true}, Entered{Email: true}
 	for _, test := range []struct {
 		entered    Entered
 		file, want string
+		answered   string // after picking the first candidate
 	}{
-		{id, "UIN,Name,Email\n260001,Ann,a@x.edu\n260002,Bo,b@x.edu\n", "260001 260002 guessed@1:UIN"},
+		{either, "Name,Email,Phone\nAnn,a@x.edu,555-0101\nBo,b@x.edu,555-0102\n", "a@x.edu b@x.edu Phone?", "555-0101+a@x.edu 555-0102+b@x.edu"},
+		{either, "Name,Student ID,Lab partner\nAnn,1,b@x.edu\nBo,2,a@x.edu\n", "1 2 Lab partner?", "1+b@x.edu 2+a@x.edu"},
+		{either, "Name,Banner ID,Lab partner\nAnn,1001,b@x.edu\n", "1001 Banner ID! Lab partner?", "1001"},
+		{either, "Name,Campus Email,Phone\nAnn,a@x.edu,5550101\n", "a@x.edu Phone? Campus Email!", "5550101"},
+		{either, "Name,UID,Quiz 1,Partner\nAnn,260001,10/20,b@x.edu\n", "UID? Quiz 1? Partner? ambiguous", "260001"},
+		{either, "Ann,5550101,a@x.edu\n", "a@x.edu 2? 3!", "5550101"},
+		{either, "Name,UID,Phone\nAnn,260001,5550101\n", "UID? Phone? ambiguous", "260001"},
+		{either, "Name,Email,UID\nAnn,a@x.edu,260001\nBo,,260002\n", "a@x.edu note@3 UID?", "260001+a@x.edu 260002"},
+		{either, "Name,Email,UID\nAnn,,260001\nBo,,260002\n", "260001 260002 UID!", "260001 260002"},
+		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu", ""},
 		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n",
-			"26/CS/01 26/CS/02 title@1:Raft guessed@2:Reg No"},
+			"26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1 Reg No!", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1"},
 		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n",
-			"A1001 A1002 guessed@1:PID header@3:PID · Email repeat@5:A1001 · a@x.edu"},
-		{id, "Username,UID\nalee,260001\nbli,260002\n", "260001 260002 guessed@1:UID"},
-		{id, "Username,Email\nalee,a@x.edu\n", "a@x.edu"},
-		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n260002,b@x.edu,5550102\n", "ambiguous:UID, Phone"},
-		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "rounded:2.02301E+11"},
-		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "noIDs:"},
-		{id, "Handle,Email\nalee,a@x.edu\n", "noIDs:"},
-		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "noEmails:"},
-		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
-		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu"},
+			"A1001+a@x.edu A1002+b@x.edu header@3 repeat@5 PID!", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5"},
+		{id, "Username,UID\nalee,260001\nbli,260002\n", "alee bli UID?", "260001+alee 260002+bli"},
+		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu UID? Phone?", "260001+a@x.edu"},
+		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu UID?", "rounded"},
+		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu", ""},
+		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002", ""},
+		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu", ""},
 	} {
-		people, skipped, err := ReadRoster(t.Context(), []byte(test.file), test.entered)
-		var got []string
-		for _, p := range people {
-			got = append(got, p.Identifiers()[0])
+		sheet, err := ReadRoster(t.Context(), []byte(test.file), test.entered, Headings{})
+		got, answered := describe(sheet, err), ""
+		if q := sheet.Question; q != nil {
+			answered = describe(q.Answer(t.Context(), q.Candidates[0].Column))
 		}
-		for _, s := range skipped {
-			got = append(got, fmt.Sprintf("%s@%d:%s", s.Reason, s.Row, s.Text))
-		}
-		if refused, ok := errors.AsType[*RosterError](err); ok {
-			got = append(got, string(refused.Fault)+":"+refused.Value)
-		}
-		if strings.Join(got, " ") != test.want {
-			t.Errorf("%q:\n got %s\nwant %s", test.file, strings.Join(got, " "), test.want)
+		if got != test.want || answered != test.answered {
+			t.Errorf("%q:\n got %s, then %s\nwant %s, then %s", test.file, got, answered, test.want, test.answered)
 		}
 	}
 }

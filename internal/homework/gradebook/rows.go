@@ -2,6 +2,8 @@ package gradebook
 
 import (
 	"cmp"
+	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -20,7 +22,7 @@ type Skip string
 const (
 	SkipTitle  Skip = "title"  // above the header
 	SkipHeader Skip = "header" // column headings
-	// SkipGuessed is a header with identifier columns that were found by their values. The row's text has their headings.
+	// SkipGuessed is only in rosters that an earlier version stored. Its text has the headings of the columns that it guessed.
 	SkipGuessed Skip = "guessed"
 	SkipTotal   Skip = "total"
 	SkipNote    Skip = "note"   // a comment, or a row without a name or an identifier
@@ -56,15 +58,12 @@ func (e entry) skipped(withText bool) SkippedRow {
 
 // classify returns an entry for each row but the header. A row is judged by its identifier columns, so that no name or other
 // cell can make a student look like a header or a total.
-func classify(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (entries []entry, err error) {
-	c, header := findColumns(rows)
-	if !c.identify() {
-		return nil, &RosterError{Fault: FaultColumns}
-	}
-	var guessed []string
-	if header >= 0 && headerOf(rows[header]).identify() {
-		if guessed, err = c.complete(meter, rows[header:], entered); err != nil {
-			return nil, err
+func (t table) classify(meter *budget.Meter, candidates []Candidate) (entries []entry, err error) {
+	rows, header := t.rows, t.header
+	c := maps.Clone(t.named)
+	for _, candidate := range candidates {
+		if candidate.Used {
+			c[candidate.field()] = candidate.Column
 		}
 	}
 	for i, row := range rows {
@@ -74,25 +73,29 @@ func classify(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (ent
 		e := entry{row: row}
 		e.person, err = c.person(row)
 		switch {
-		case i == header && guessed != nil:
-			e.skip, e.row.Cells = SkipGuessed, guessed
-		case i == header && headerOf(row).identify():
+		case i == header && len(headerOf(row)) > 0:
 			continue
 		case i == header:
 			e.skip = SkipHeader // a guess, which the teacher should see
 		case i < header:
 			e.skip = SkipTitle
-		case guessed != nil && slices.Equal(row.Cells, rows[header].Cells):
+		case header >= 0 && slices.Equal(row.Cells, rows[header].Cells):
 			e.skip = SkipHeader
 		default:
 			if next := c.nextHeader(meter, row); next != nil {
 				c, e.skip = next, SkipHeader
-				if _, err := c.complete(meter, rows[i:], entered); err != nil {
-					return nil, err
+				for _, candidate := range candidates {
+					if column := slices.Index(row.Cells, candidate.Heading); candidate.Used && candidate.Heading != "" && column >= 0 {
+						c[candidate.field()] = column
+					}
 				}
 			} else {
 				e.skip = c.remark(row)
 			}
+		}
+		if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultMissing && e.skip == "" &&
+			slices.ContainsFunc(candidates, func(one Candidate) bool { return row.Cell(one.Column) != "" }) {
+			e.skip, err = SkipNote, nil // the teacher's answer may bring this student back
 		}
 		if e.skip == "" && err != nil {
 			return nil, err

@@ -52,7 +52,8 @@ func ods(t testing.TB, rows string) string {
 // summary returns each person's first identifier, and then each skipped row.
 func summary(t *testing.T, file string) string {
 	t.Helper()
-	people, skipped, err := ReadRoster(t.Context(), []byte(file), either)
+	sheet, err := ReadRoster(t.Context(), []byte(file), either, Headings{})
+	people, skipped := sheet.People, sheet.Skipped
 	if err != nil {
 		return err.Error()
 	}
@@ -174,7 +175,8 @@ func TestRostersStayWithinTheBudget(t *testing.T) {
 	for name, test := range costlyRosters(t) {
 		runtime.GC()
 		raw, ctx := []byte(test.file), &heapWatcher{Context: budget.With(t.Context(), budget.Request)}
-		people, _, err := ReadRoster(ctx, raw, either)
+		sheet, err := ReadRoster(ctx, raw, either, Headings{})
+		people := sheet.People
 		ctx.calls = 0
 		_ = ctx.Err() // a last sample
 		peak, spent := ctx.peak>>20, budget.From(ctx).Spent()
@@ -204,7 +206,7 @@ func (c endsAfter) Err() error {
 func TestReadingStopsWhenCanceled(t *testing.T) {
 	for _, file := range []string{xlsx(t, strings.Repeat("<row/>", 100_000), ""), "ID\n" + strings.Repeat("1\n", 15_000)} {
 		ctx := endsAfter{budget.With(t.Context(), budget.Request), 200_000}
-		if _, _, err := ReadRoster(ctx, []byte(file), either); !errors.Is(err, context.Canceled) || budget.From(ctx).Spent() > 201_000 {
+		if _, err := ReadRoster(ctx, []byte(file), either, Headings{}); !errors.Is(err, context.Canceled) || budget.From(ctx).Spent() > 201_000 {
 			t.Errorf("got %v after %d units", err, budget.From(ctx).Spent())
 		}
 	}
@@ -214,7 +216,7 @@ func BenchmarkCostlyRosters(b *testing.B) {
 	for name, test := range costlyRosters(b) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				_, _, _ = ReadRoster(budget.With(b.Context(), budget.Request), []byte(test.file), either)
+				_, _ = ReadRoster(budget.With(b.Context(), budget.Request), []byte(test.file), either, Headings{})
 			}
 		})
 	}

@@ -43,8 +43,8 @@ const (
 
 // Row is a row with at least one cell that isn't empty. Number is its line or row number, starting at 1.
 type Row struct {
-	Number int
-	Cells  []string
+	Number int      `json:"row"`
+	Cells  []string `json:"cells"`
 }
 
 // Cell returns the text in a column, or "" if the row has no such column.

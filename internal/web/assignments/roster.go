@@ -1,10 +1,13 @@
 package assignments
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
@@ -18,15 +21,21 @@ import (
 // maxRosterUpload leaves room for a gradebook export with many columns.
 const maxRosterUpload = 4 << 20
 
+// The reasons why an answer about the roster's columns can't be applied.
+const (
+	faultOutdated gradebook.Fault = "outdated"
+	faultRename   gradebook.Fault = "rename" // the file was too large to keep
+)
+
 var rosterFaults = map[gradebook.Fault]string{
+	faultOutdated:             "ui.assignment.roster.outdated",
+	faultRename:               "ui.assignment.roster.rename",
 	gradebook.FaultFormat:     "ui.assignment.roster.format",
 	gradebook.FaultEncoding:   "ui.assignment.roster.encoding",
 	gradebook.FaultTooLarge:   "ui.assignment.roster.tooLarge",
 	gradebook.FaultQuote:      "ui.assignment.roster.quote",
 	gradebook.FaultEmpty:      "ui.assignment.roster.empty",
 	gradebook.FaultColumns:    "ui.assignment.roster.columns",
-	gradebook.FaultNoIDs:      "ui.assignment.roster.noIDs",
-	gradebook.FaultNoEmails:   "ui.assignment.roster.noEmails",
 	gradebook.FaultAmbiguous:  "ui.assignment.roster.ambiguous",
 	gradebook.FaultMissing:    "ui.assignment.roster.missing",
 	gradebook.FaultIdentifier: "ui.assignment.roster.identifier",
@@ -34,11 +43,11 @@ var rosterFaults = map[gradebook.Fault]string{
 	gradebook.FaultDuplicate:  "ui.assignment.roster.duplicate",
 }
 
-// UploadRoster replaces or removes the roster. A file with an error changes nothing.
+// UploadRoster replaces or removes the roster, or answers the question about its columns. A file with an error changes no student.
 func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
-	roster, skipped, err := h.readRoster(w, r, a.IdentifyBy)
-	if err == nil {
-		err = h.store.SetRoster(r.Context(), a.ID, roster, skipped...)
+	sheet, err := h.readRoster(w, r, a)
+	if err == nil || sheet.Question != nil {
+		err = cmp.Or(h.store.SetRoster(r.Context(), a.ID, sheet), err)
 	}
 	fault := &gradebook.RosterError{Fault: gradebook.FaultTooLarge}
 	switch {
@@ -51,21 +60,55 @@ func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assig
 	return err
 }
 
-func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, by assignment.IdentifyBy) (assignment.Roster, []gradebook.SkippedRow, error) {
+func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) (gradebook.Sheet, error) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxRosterUpload)
-	file, _, err := r.FormFile("roster")
+	file, _, noFile := r.FormFile("roster")
+	if noFile == nil {
+		defer file.Close()
+	}
 	if r.PostFormValue("remove") != "" {
-		return nil, nil, nil
+		return gradebook.Sheet{}, nil
 	}
-	if err != nil {
-		return nil, nil, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, err)
-	}
-	defer file.Close()
-	raw, err := io.ReadAll(file)
-	if err != nil {
-		return nil, nil, err
+	previous, err := h.store.Sheet(r.Context(), a.ID)
+	if err != nil && !errors.Is(err, records.ErrDamaged) {
+		return gradebook.Sheet{}, err
 	}
 	ctx := budget.With(r.Context(), budget.Request)
 	defer budget.From(ctx).AcquireIfLong(h.parsing)()
-	return gradebook.ReadRoster(ctx, raw, gradebook.Entered{ID: by != assignment.ByEmail, Email: by != assignment.ByID})
+	if noFile != nil && r.PostForm.Has("column") {
+		return answer(ctx, previous.Question, r.PostForm["column"])
+	}
+	if noFile != nil {
+		return gradebook.Sheet{}, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, noFile)
+	}
+	raw, err := io.ReadAll(file)
+	if err != nil {
+		return gradebook.Sheet{}, err
+	}
+	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.Picked)
+	if err != nil { // the previous roster stays in force until a question is answered
+		sheet.People, sheet.Skipped = previous.People, previous.Skipped
+	}
+	return sheet, err
+}
+
+// answer applies the teacher's choice of columns. Each value is a candidate's, or empty.
+func answer(ctx context.Context, q *gradebook.Question, values []string) (gradebook.Sheet, error) {
+	outdated := &gradebook.RosterError{Fault: faultOutdated}
+	if q == nil {
+		return gradebook.Sheet{}, outdated
+	}
+	if len(q.Rows) == 0 {
+		return gradebook.Sheet{}, &gradebook.RosterError{Fault: faultRename}
+	}
+	var columns []int
+	for _, value := range values {
+		i := slices.IndexFunc(q.Candidates, func(c gradebook.Candidate) bool { return c.Value() == value })
+		if i >= 0 {
+			columns = append(columns, q.Candidates[i].Column)
+		} else if value != "" {
+			return gradebook.Sheet{}, outdated
+		}
+	}
+	return q.Answer(ctx, columns...)
 }
