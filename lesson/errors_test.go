@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // internals matches Go type names and the wording of the YAML, JSON and expression parsers.
@@ -50,6 +52,7 @@ func TestLessonFileErrorsSayHowToFixTheFile(t *testing.T) {
 		{"[role]", "[role", "missing a comma or its closing ]"},
 		{"at: 5}", "at: 5", "invalid YAML"},
 		{"[role]", "[partition]", `:8: goal: on: unknown event kind "partition"; valid kinds are `},
+		{"[role]", "[crash]", `:8: goal: on: unknown event kind "crash"; did you mean crashed?`},
 		{"[role]", "role", ":8: goal: on: expected a list"},
 		{"until: 1000", "until: soon", `field "until" must be a whole number of microseconds`},
 		{"loss: 0.1", "loss: 5%", `field "config.loss" must be a number, not the string "5%"`},
@@ -61,6 +64,19 @@ func TestLessonFileErrorsSayHowToFixTheFile(t *testing.T) {
 		got := problemsIn(strings.Replace(validYAML, c.old, c.new, 1))
 		if !strings.Contains(got, c.want) || strings.Contains(got, "\n") {
 			t.Errorf("%s:\n got %s\nwant one problem: %s", c.new, got, c.want)
+		}
+	}
+}
+
+func TestANumberNeedsNoQuotesAsAKeyOrValue(t *testing.T) {
+	for _, value := range []string{"1", "007", "1.50"} {
+		r := &fileReader{name: "lesson"}
+		var n yaml.Node
+		if err := yaml.Unmarshal([]byte("{do: write, key: 2, value: "+value+"}"), &n); err != nil {
+			t.Fatal(err)
+		}
+		if d := r.instruction(n.Content[0], "solution"); d == nil || *d.Action.Value != value {
+			t.Errorf("%s: got %+v, %v", value, d, r.problems)
 		}
 	}
 }

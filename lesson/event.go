@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/internal/text/usertext"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -237,8 +238,8 @@ func kindNamed(name string) (sim.Kind, bool) {
 	return all[i], true
 }
 
-// kindNames lists the kinds of events for an error message.
-func kindNames() string {
+// kindAdvice suggests the kind of event that a mistyped name stands for, or else lists them all.
+func kindAdvice(mistyped string) string {
 	var names []string
 	for _, kind := range sim.Kinds() {
 		if name := kind.String(); name != "" {
@@ -246,5 +247,8 @@ func kindNames() string {
 		}
 	}
 	slices.Sort(names)
-	return strings.Join(names, ", ")
+	if nearest := usertext.Nearest(mistyped, names); nearest != "" {
+		return "did you mean " + nearest + "?"
+	}
+	return "valid kinds are " + strings.Join(names, ", ")
 }

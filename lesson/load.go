@@ -456,7 +456,7 @@ func (r *fileReader) goal(n *yaml.Node, what string, known ...string) *Goal {
 				}
 				kind, ok := kindNamed(name)
 				if !ok {
-					r.report(item.Line, "%s: on: unknown event kind %q; valid kinds are %s", what, name, kindNames())
+					r.report(item.Line, "%s: on: unknown event kind %q; %s", what, name, kindAdvice(name))
 					continue
 				}
 				g.on[kind] = true
@@ -589,6 +589,12 @@ func (r *fileReader) instruction(n *yaml.Node, what string) *Instruction {
 }
 
 func (r *fileReader) action(n *yaml.Node, d *Instruction, what string) *Instruction {
+	for _, f := range new(fileReader).fields(n, what) {
+		// Keys and values are text, but the cards write x = 1 without quotes.
+		if (f.name == "key" || f.name == "value") && (f.value.Tag == "!!int" || f.value.Tag == "!!float") {
+			f.value.Tag = "!!str"
+		}
+	}
 	raw := r.json(n, "", what)
 	a, err := sim.ParseAction(raw)
 	if err != nil {
