@@ -116,7 +116,7 @@ test("a class: joined by code and by link, followed, tried out, shown with conse
   await session.act({ do: "crash", server: "S1" });
   await teacher.shows((await session.keyframe()).seq);
   await teacher.page.reload();
-  await teacher.page.waitForURL("**/s/*");
+  await teacher.button("ui.class.over.again").waitFor();
   await teacher.connection("open");
 });
 
