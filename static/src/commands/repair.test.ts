@@ -36,6 +36,8 @@ test("a card that blames the election timeout offers a longer one", () => {
   const longer = { do: "configure", electionTimeout: [1_000_000, 2_000_000] };
   const claims = [...faster, claim([longer], { code: "timing" })];
   assert.deepEqual(repair("roundTrip", claims), ["Set Election timeout to 1000–2000 ms", longer]);
+  const usual = claim([{ do: "configure", electionTimeout: [150_000, 300_000] }]);
+  assert.equal(repair("roundTrip", [usual, ...faster])?.[0], "Set Latency to 10–20 ms");
 });
 
 test("a card that blames the losses offers to stop them, also without an answer", () => {

@@ -40,9 +40,12 @@ function stepsIn({ claims, principle }: Answer, { point }: Story): readonly Step
   const longer = offers.filter(({ code, obstacle }) => blamesTimeout && code === "timing" && !obstacle).slice(-1);
   const together = offers.filter(({ obstacle }) => obstacle);
   const sources = [longer, together].find(({ length }) => length > 0) ?? offers.slice(0, 1);
-  return sources.flatMap(({ remedies = [], deeds = [], take }) =>
+  const steps = sources.flatMap(({ remedies = [], deeds = [], take }) =>
     remedies.slice(0, take).map((command, i) => ({ command, label: deeds[i] ?? command.do })),
   );
+  // The button may have room for only one step, so the one for the cause on the card goes first.
+  const isForCause = ({ command }: Step): number => Number(blamesTimeout && command.do === "network");
+  return steps.sort((a, b) => isForCause(b) - isForCause(a));
 }
 
 /** Names the steps that move a slider as Settings does. It has one slider for the latency and the jitter. */
