@@ -58,7 +58,9 @@ test("in a task, the figure is drawn from the learner's own run", async (stage) 
     await shows(page, `${server} leads`);
     await shows(page, copies);
     if (server === "S5") {
-      assert.equal((await learner.next()).kind, "missed");
+      assert.equal((await learner.next()).tone, "done", "the first outcome is no mistake");
+      await learner.card.locator('[data-goal="gone"][data-state="done"]').waitFor();
+      assert.deepEqual(await learner.layoutProblems(), []);
       assert.equal((await learner.next()).kind, "task");
     }
   }

@@ -17,8 +17,9 @@ steps:
       until: 600000
     goals:
       - id: stalled
-        on: [retry]
-        if: event.reason == "timeout" && leader() == "S1" && count(servers, .up) == 2 && one(servers, .up && .id != leader() && reaches(leader(), .id) && !reaches(.id, leader()))
+        on: [retry, role]
+        if: event.kind == "retry" && event.reason == "timeout" && leader() == "S1" && count(servers, .up) == 2 && one(servers, .up && .id != leader() && reaches(leader(), .id) && !reaches(.id, leader()))
+        missed: event.kind == "role" && event.server == "S2" && event.to == "candidate"
     stars: {actions: [1, 2]}
     claims:
       leads: {at: start, if: 'leader() == "S1" && !server("S3").up && committed(2)'}

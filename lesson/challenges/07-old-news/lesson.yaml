@@ -25,6 +25,11 @@ steps:
         on: [invoke]
         after: [newer]
         if: event.op == "read" && event.key == "x"
+      - id: lagging
+        hidden: true
+        on: [apply]
+        if: false
+        missed: '!reached("asked") && all(servers, value(.id, "x") != "1")'
       - id: old
         on: [return]
         after: [asked]

@@ -14,6 +14,10 @@ steps:
         zh: 快照和日志压缩的原理是什么？
       - en: "Who takes a snapshot: the leader or every server?"
         zh: 快照由 leader 还是每个节点自己生成？
+      - en: When and how often should a server take a snapshot?
+        zh: 什么时候生成快照，多久一次？
+      - en: How many snapshots should a server keep?
+        zh: 快照需要保留几份？
     shows: [logs, values]
     hides: [heartbeats, timers, clients]
     start:

@@ -67,6 +67,10 @@ steps:
         zh: 为什么节点数是奇数，偶数可以吗？
       - en: What is the minimum number of nodes? Are two enough?
         zh: 最少需要几个节点，两个节点可以吗？
+      - en: Can Raft run on a single server?
+        zh: 单节点可以运行 Raft 吗？
+      - en: What is the maximum size of a cluster?
+        zh: 集群最多可以有多少个节点？
     hides: [messages, timers]
     figures:
       sizes: {kind: tolerance, alone: true}
@@ -111,6 +115,10 @@ steps:
     faq:
       - en: How does Raft prevent split brain?
         zh: Raft 如何避免（解决）脑裂？
+      - en: How does Raft compare with fully synchronous replication?
+        zh: Raft 和全同步复制有什么区别？
+      - en: How does Raft differ from leaderless quorum replication?
+        zh: Raft 和 Quorum 机制（无主复制）有什么区别？
     hides: [messages, timers]
     figures:
       sides: {kind: majorities, first: {entry: 2, of: S1}, second: {entry: 3, of: S3}}

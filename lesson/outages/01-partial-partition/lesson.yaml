@@ -20,8 +20,9 @@ steps:
       until: 400000
     goals:
       - id: deposed
-        on: [role]
+        on: [role, link]
         if: 'event.from == "leader" && event.reason == "higherTerm" && all(servers, .up) && one([["S1", "S2"], ["S1", "S3"], ["S2", "S3"]], cut(#[0], #[1]) || cut(#[1], #[0]))'
+        missed: 'event.kind == "link" && leader() == "S1" && (cut("S2", "S3") || cut("S3", "S2")) && all(["S2", "S3"], reaches("S1", #))'
       - id: again
         on: [role]
         after: [deposed]

@@ -26,6 +26,7 @@ steps:
       - id: stale
         on: [return]
         if: event.op == "read" && event.level == "linearizable" && event.result == "1"
+        missed: event.op == "read" && event.result == "2"
     claims:
       two-leaders: {at: start, if: 'len(leaders()) == 2 && server("S1").role == "leader" && value("S1", "x") == "1" && value(leader(), "x") == "2"'}
     solution:

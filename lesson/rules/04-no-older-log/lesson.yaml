@@ -46,8 +46,9 @@ steps:
       until: 480000
     goals:
       - id: holds
-        on: [vote]
+        on: [vote, append]
         if: '!event.granted && event.reason == "logOlder" && event.for == "S3"'
+        missed: event.kind == "append" && event.server == "S3" && all(servers, .lastIndex <= server("S3").lastIndex)
     claims:
       lacks: {at: start, if: 'committed(2) && server("S3").lastIndex == 1'}
     solution:

@@ -25,6 +25,16 @@ export function isSolved(step: Step, deck: Deck, goals: Goals): boolean {
   return goalsReached(step, deck, goals).length === step.goals.length;
 }
 
+/**
+ * Whether the attempt has reached a goal of a task that takes several attempts. Another goal is then out of reach by
+ * design, and the learner has made no mistake.
+ */
+export function isPartlySolved(step: Step, deck: Deck, { here }: Goals): boolean {
+  const isWithheld = step.graded?.solution === "onRequest" || step.graded?.solution === "off";
+  const rewinds = deck.solution?.some(({ rewind }) => rewind !== undefined) ?? (isWithheld && deck.oneBranch !== true);
+  return rewinds && step.goals.some(({ id }) => here.includes(id));
+}
+
 /** The next card about something that has happened. `told` lists what the learner has already read about. */
 export function news(step: Step, deck: Deck, goals: Goals, told: readonly string[]): Spot | undefined {
   const isNew = ({ id }: { readonly id: string }): boolean => goals.here.includes(id) && !told.includes(id);

@@ -12,7 +12,7 @@ import type { Cluster } from "../../lesson/playthrough";
 import { plotOf } from "../../lesson/plots";
 import { drawnStars, starsOf } from "../../lesson/progress";
 import type { Spot } from "../../lesson/spot";
-import { goalsReached, isSolved } from "../../lesson/task";
+import { goalsReached, isPartlySolved, isSolved } from "../../lesson/task";
 import { commandLabel } from "../../words/command-label";
 import type { Press } from "../card";
 import { button } from "../card";
@@ -63,10 +63,27 @@ export function stepFace(spot: Spot, context: StepContext): Face {
       };
     }
     case "missed": {
-      const { title = t("ui.player.missed"), html: text } = deck.missed[spot.goal] ?? {};
+      const { title, html: text } = deck.missed[spot.goal] ?? {};
       const goal = (step.goals.find(({ id }) => id === spot.goal) ?? openGoal(context))?.label;
       const more = text === undefined ? html`<p class="prose">${t("ui.player.missed.why", { goal })}</p>` : nothing;
-      return { kind: "missed", tone: "missed", title, text: text ?? "", more, main: tryAgain };
+      if (isPartlySolved(step, deck, context.cluster)) {
+        return {
+          kind: "missed",
+          tone: "done",
+          title: title ?? step.title,
+          text: text ?? "",
+          more: goalList(context),
+          main: tryAgain,
+        };
+      }
+      return {
+        kind: "missed",
+        tone: "missed",
+        title: title ?? t("ui.player.missed"),
+        text: text ?? "",
+        more,
+        main: tryAgain,
+      };
     }
     case "score":
       return scoreFace(context);
@@ -195,6 +212,25 @@ function taskFace(card: Card, context: StepContext): Face {
   const { step, deck, cluster, model, next, isRunning } = context;
   const { words, control } = model;
   const { t } = words;
+  const open = openGoal(context);
+  const solved = step.goals.length > 0 && isSolved(step, deck, cluster);
+  const score = scoreOf(context);
+  return {
+    kind: "task",
+    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" aria-hidden="true">${score}</span>`}`,
+    text: card.html,
+    more: html`<div class="goals">${goalList(context)}</div>
+      ${context.hasRunOut && open !== undefined ? stillOpen(open.label, context) : nothing}
+      ${score === undefined ? nothing : html`<p class="unseen"><span data-unspoken>${spent(context)}</span> ${starLimits(context)}</p>`}
+      ${control ? actionRow(context, deck.offers) : nothing}`,
+    ...(solved && !isRunning
+      ? { main: { label: t("ui.player.continue"), press: next } }
+      : { quiet: { label: t(isRunning ? "ui.pause" : "ui.player.run"), press: next } }),
+  };
+}
+
+function goalList(context: StepContext): TemplateResult {
+  const { step, deck, cluster, model } = context;
   const reached = goalsReached(step, deck, cluster);
   const open = openGoal(context);
   const goals = step.goals.map(
@@ -204,20 +240,7 @@ function taskFace(card: Card, context: StepContext): Face {
       state: reached.includes(goal.id) ? "done" : goal === open ? "now" : "later",
     }),
   );
-  const solved = step.goals.length > 0 && isSolved(step, deck, cluster);
-  const score = scoreOf(context);
-  return {
-    kind: "task",
-    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" aria-hidden="true">${score}</span>`}`,
-    text: card.html,
-    more: html`<div class="goals">${checklist(goals, words)}</div>
-      ${context.hasRunOut && open !== undefined ? stillOpen(open.label, context) : nothing}
-      ${score === undefined ? nothing : html`<p class="unseen"><span data-unspoken>${spent(context)}</span> ${starLimits(context)}</p>`}
-      ${control ? actionRow(context, deck.offers) : nothing}`,
-    ...(solved && !isRunning
-      ? { main: { label: t("ui.player.continue"), press: next } }
-      : { quiet: { label: t(isRunning ? "ui.pause" : "ui.player.run"), press: next } }),
-  };
+  return checklist(goals, model.words);
 }
 
 /** The checklist shows which goal is open, so only a screen reader needs its name. */
