@@ -45,7 +45,7 @@ func TestSearchShowsTheQuestionThatMatched(t *testing.T) {
 	s := embedSite(t, Options{})
 	for lang, want := range map[string][]string{
 		i18n.English: {"Crashes and disks › What survives a restart", "Is a leader still the leader after a reboot?"},
-		i18n.Chinese: {" › ", "leader 重启后还是 leader 吗？"},
+		i18n.Chinese: {" › ", "领导者重启后还是领导者吗？"},
 	} {
 		first, _, _ := strings.Cut(results(t, s, lang, "reboot"), "</a>")
 		first = strings.NewReplacer("<mark>", "", "</mark>", "").Replace(first)

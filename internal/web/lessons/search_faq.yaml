@@ -42,7 +42,7 @@
     zh: 日志应用到状态机失败怎么办？
 /glossary#noop:
   - en: Why does a new leader append an empty no-op entry?
-    zh: 新 leader 上任为什么要提交一条空日志（no-op）？
+    zh: 新领导者上任为什么要提交一条空日志（no-op）？
 /glossary#entry:
   - en: What does a log entry contain?
     zh: 日志条目包含哪些内容？
@@ -57,7 +57,7 @@
     zh: 永久失去多数派后，集群如何恢复？
 /glossary#transfer:
   - en: Can I choose a preferred leader or hand over leadership manually?
-    zh: 可以手动指定或转移 leader 吗？
+    zh: 可以手动指定或转移领导者吗？
 /experiments/downtime:
   - en: How long does failover take?
     zh: 故障切换要多久？
@@ -86,10 +86,10 @@
   - en: How do I read the logs of etcd or Consul?
     zh: 如何分析 etcd 或 Consul 的日志？
   - en: How do I find out why my cluster keeps changing leaders?
-    zh: 如何排查集群为什么频繁切换 leader？
+    zh: 如何排查集群为什么频繁切换领导者？
 /glossary#partition:
   - en: What happens during a network partition?
     zh: 发生网络分区时会怎样？
 /glossary#election:
   - en: How is the leader elected, chosen or selected?
-    zh: leader 怎么选？
+    zh: 领导者怎么选？

@@ -3,7 +3,7 @@ practices: election
 keywords: [election timeout, 选举超时]
 faq:
   - en: Can a term have no leader?
-    zh: 一个任期可以没有 leader 吗？
+    zh: 一个任期可以没有领导者吗？
 steps:
   - id: fourth
     task: true

@@ -61,7 +61,7 @@ steps:
   - id: one
     faq:
       - en: How is the first leader picked when the cluster starts?
-        zh: 集群刚启动时，第一个 leader 是怎么产生的？
+        zh: 集群刚启动时，第一个领导者是怎么产生的？
     hides: [terms]
     start: {seed: 405, servers: 3, config: {preVote: false}}
     goals:
@@ -82,9 +82,9 @@ steps:
   - id: crash
     faq:
       - en: What happens when the leader crashes or goes down?
-        zh: leader 宕机（挂了）之后会怎样？
+        zh: 领导者宕机（挂了）之后会怎样？
       - en: How do followers detect that the leader has failed?
-        zh: follower 如何发现 leader 故障？
+        zh: 跟随者如何发现领导者故障？
     figures: {timers: {kind: timers, before: 150ms, span: 500ms}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     ask:
@@ -126,7 +126,7 @@ steps:
   - id: two
     faq:
       - en: Does an isolated leader know that it has been replaced?
-        zh: 被隔离的 leader 知道自己已被取代吗？
+        zh: 被隔离的领导者知道自己已被取代吗？
     hides: [heartbeats, timers]
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     goals:
@@ -154,9 +154,9 @@ steps:
   - id: powerless
     faq:
       - en: Can a leader in the minority partition still accept writes?
-        zh: 少数派分区里的旧 leader 还能写入吗？
+        zh: 少数派分区里的旧领导者还能写入吗？
       - en: What happens to the old leader's writes when the partition heals?
-        zh: 网络分区恢复后，旧 leader 的数据怎么处理？
+        zh: 网络分区恢复后，旧领导者的数据怎么处理？
     shows: [logs]
     hides: [heartbeats, timers, clients]
     start:

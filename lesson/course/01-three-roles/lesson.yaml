@@ -9,7 +9,7 @@ steps:
   - id: follower
     faq:
       - en: What does a follower do, and when does it become a candidate?
-        zh: follower 做什么，什么时候变成候选人？
+        zh: 跟随者做什么，什么时候变成候选人？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
@@ -39,11 +39,11 @@ steps:
   - id: candidate
     faq:
       - en: When does a leader step down and become a follower?
-        zh: leader 什么时候会退位变成 follower？
+        zh: 领导者什么时候会退位变成跟随者？
       - en: What happens to a candidate that loses the election?
         zh: 候选人选举失败后会怎样？
       - en: What does a leader do when it receives a vote request with a higher term?
-        zh: leader 收到任期更高的投票请求会怎么做？
+        zh: 领导者收到任期更高的投票请求会怎么做？
     shows: [roles]
     hides: [heartbeats]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
@@ -120,9 +120,9 @@ steps:
   - id: strong
     faq:
       - en: What happens if a client sends a write to a follower?
-        zh: 客户端把写请求发给 follower 会怎样？
+        zh: 客户端把写请求发给跟随者会怎样？
       - en: Why must all writes go through the leader?
-        zh: 为什么所有写请求都要经过 leader？
+        zh: 为什么所有写请求都要经过领导者？
       - en: What does strong leader mean?
         zh: 强领导者是什么意思？
     shows: [logs, roles]
@@ -185,9 +185,9 @@ steps:
   - id: waits
     faq:
       - en: What if only one follower can't reach the leader?
-        zh: 只有一个 follower 连不上 leader 会怎样？
+        zh: 只有一个跟随者连不上领导者会怎样？
       - en: Why did an election start although the leader is alive?
-        zh: leader 还活着，为什么会重新选举？
+        zh: 领导者还活着，为什么会重新选举？
     shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:

@@ -84,7 +84,7 @@ steps:
       - en: How many votes does a candidate need to win?
         zh: 候选人需要多少票才能当选？
       - en: How do the other servers find out who won the election?
-        zh: 其他节点怎么知道谁当选了 leader？
+        zh: 其他节点怎么知道谁当选了领导者？
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 152000}
     ask:
       - id: one
@@ -125,7 +125,7 @@ steps:
       - en: Is the majority counted over all servers or only the live ones?
         zh: 多数派是按全部节点算，还是按存活节点算？
       - en: Can a leader be elected when most servers are down?
-        zh: 超过半数节点宕机，还能选出 leader 吗？
+        zh: 超过半数节点宕机，还能选出领导者吗？
       - en: Why does Raft need a majority, more than half?
         zh: 为什么需要过半（多数派）同意？
     hides: [timers]
@@ -180,7 +180,7 @@ steps:
   - id: quiet
     faq:
       - en: How long does a term last, and how long does a leader stay leader?
-        zh: 一个任期有多长，leader 会一直当下去吗？
+        zh: 一个任期有多长，领导者会一直当下去吗？
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 185000}
     ask:
       - id: rest

@@ -50,7 +50,7 @@ steps:
   - id: term
     faq:
       - en: What happens when an old leader comes back after a pause?
-        zh: 旧 leader 恢复后重新加入会怎样？
+        zh: 旧领导者恢复后重新加入会怎样？
       - en: What does a server do with a message from a lower or higher term?
         zh: 收到任期更小或更大的消息怎么处理？
       - en: Does Raft need synchronized clocks?
@@ -143,7 +143,7 @@ steps:
   - id: newer
     faq:
       - en: Can a server with a stale log become the leader?
-        zh: 日志落后的节点能成为 leader 吗？
+        zh: 日志落后的节点能成为领导者吗？
       - en: Does the candidate with the highest term always win?
         zh: 任期最大的候选人一定会当选吗？
     shows: [logs]
@@ -211,7 +211,7 @@ steps:
       - en: Why are election timeouts randomized?
         zh: 为什么选举超时时间是随机的？
       - en: Can split votes repeat forever?
-        zh: 会不会一直选不出 leader？
+        zh: 会不会一直选不出领导者？
     figures: {timers: {kind: timers, span: 600ms}}
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
@@ -255,9 +255,9 @@ steps:
   - id: answer
     faq:
       - en: Can there be two leaders at the same time?
-        zh: 会不会同时出现两个 leader？
+        zh: 会不会同时出现两个领导者？
       - en: How does Raft ensure only one leader per term?
-        zh: 如何保证一个任期只有一个 leader？
+        zh: 如何保证一个任期只有一个领导者？
     hides: [heartbeats, timers]
     figures: {overlap: {kind: majorities}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}

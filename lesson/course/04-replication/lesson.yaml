@@ -8,9 +8,9 @@ steps:
       - en: When is an entry committed?
         zh: 日志什么时候算提交？
       - en: When does the leader reply to the client?
-        zh: leader 什么时候给客户端返回成功？
+        zh: 领导者什么时候给客户端返回成功？
       - en: Does the leader wait for all followers?
-        zh: leader 需要等所有 follower 都确认吗？
+        zh: 领导者需要等所有跟随者都确认吗？
       - en: What are the steps of a write request?
         zh: 一次写请求的完整流程是什么？
     shows: [logs, values]
@@ -81,11 +81,11 @@ steps:
   - id: promise
     faq:
       - en: How do followers learn that an entry is committed?
-        zh: follower 怎么知道日志已经提交？
+        zh: 跟随者怎么知道日志已经提交？
       - en: When does a follower apply an entry to its state machine?
-        zh: follower 什么时候把日志应用到状态机？
+        zh: 跟随者什么时候把日志应用到状态机？
       - en: What if the leader commits and crashes before telling the followers?
-        zh: leader 提交后还没通知 follower 就宕机了怎么办？
+        zh: 领导者提交后还没通知跟随者就宕机了怎么办？
     shows: [logs, values]
     start:
       seed: 8
@@ -210,7 +210,7 @@ steps:
       - en: What is the difference between nextIndex and matchIndex, and why have both?
         zh: nextIndex 和 matchIndex 有什么区别，为什么两个都需要？
       - en: How does the leader advance commitIndex?
-        zh: leader 如何更新 commitIndex？
+        zh: 领导者如何更新 commitIndex？
     shows: [logs]
     hides: [messages, clients, counts]
     figures:

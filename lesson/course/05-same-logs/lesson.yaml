@@ -6,11 +6,11 @@ steps:
   - id: gap
     faq:
       - en: How does a follower that was down or missed entries catch up?
-        zh: follower 宕机恢复或日志落后，如何追上 leader？
+        zh: 跟随者宕机恢复或日志落后，如何追上领导者？
       - en: What are prevLogIndex and prevLogTerm for?
         zh: prevLogIndex 和 prevLogTerm 有什么用？
       - en: What does the leader do when a follower rejects AppendEntries?
-        zh: follower 拒绝 AppendEntries 后，leader 怎么办？
+        zh: 跟随者拒绝 AppendEntries 后，领导者怎么办？
     shows: [logs]
     hides: [clients]
     start:
@@ -77,9 +77,9 @@ steps:
       - en: How are conflicting or inconsistent logs resolved?
         zh: 日志冲突或不一致如何解决？
       - en: When does a follower delete or truncate log entries?
-        zh: follower 什么时候会删除（截断）日志？
+        zh: 跟随者什么时候会删除（截断）日志？
       - en: Does a leader ever overwrite its own log?
-        zh: leader 会覆盖或删除自己的日志吗？
+        zh: 领导者会覆盖或删除自己的日志吗？
     shows: [logs]
     start:
       seed: 8
@@ -261,9 +261,9 @@ steps:
   - id: two-fates
     faq:
       - en: What happens to uncommitted entries when the leader changes?
-        zh: leader 切换后，未提交的日志怎么处理？
+        zh: 领导者切换后，未提交的日志怎么处理？
       - en: What if the leader crashes after replicating an entry to only a minority?
-        zh: 日志只复制到少数节点，leader 就宕机了怎么办？
+        zh: 日志只复制到少数节点，领导者就宕机了怎么办？
     shows: [logs]
     task: true
     offers: [timeout]
@@ -327,7 +327,7 @@ steps:
   - id: never
     faq:
       - en: What if the leader crashes after replicating to a majority but before committing?
-        zh: 日志已复制到多数节点，leader 提交前宕机了怎么办？
+        zh: 日志已复制到多数节点，领导者提交前宕机了怎么办？
       - en: Can a committed entry be lost, overwritten or rolled back?
         zh: 已提交的日志会丢失、被覆盖或回滚吗？
     shows: [logs]

@@ -88,9 +88,9 @@ steps:
   - id: new-enough
     faq:
       - en: Must the leader have the newest log of all servers?
-        zh: leader 的日志一定是最新最全的吗？
+        zh: 领导者的日志一定是最新最全的吗？
       - en: Which servers can be elected leader?
-        zh: 哪些节点有资格成为 leader？
+        zh: 哪些节点有资格成为领导者？
     shows: [logs]
     figures:
       story: {kind: storyboard, from: 3}

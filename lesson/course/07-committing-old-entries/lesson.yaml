@@ -56,7 +56,7 @@ steps:
   - id: old-entry
     faq:
       - en: Why can't a leader commit entries from previous terms by counting replicas?
-        zh: 为什么 leader 不能直接提交之前任期的日志？
+        zh: 为什么领导者不能直接提交之前任期的日志？
       - en: How do entries from an earlier term get committed?
         zh: 之前任期的日志是怎么被提交的？
     shows: [logs]
@@ -218,7 +218,7 @@ steps:
   - id: complete
     faq:
       - en: Why does a new leader always have all committed entries?
-        zh: 为什么新 leader 一定包含所有已提交的日志？
+        zh: 为什么新领导者一定包含所有已提交的日志？
       - en: How is Leader Completeness proved?
         zh: 如何证明领导者完整性？
     shows: [logs]

@@ -10,7 +10,7 @@ steps:
       - en: What happens when a crashed server restarts?
         zh: 节点宕机重启后会怎样？
       - en: Is a leader still the leader after a reboot?
-        zh: leader 重启后还是 leader 吗？
+        zh: 领导者重启后还是领导者吗？
       - en: Why isn't commitIndex persisted? Why is it volatile?
         zh: commitIndex 为什么不需要持久化？
     shows: [logs, values, roles]

@@ -6,7 +6,7 @@ steps:
   - id: i-have-it
     faq:
       - en: Must a follower fsync to disk before it acknowledges?
-        zh: follower 必须先落盘（刷盘）再回复吗？
+        zh: 跟随者必须先落盘（刷盘）再回复吗？
     shows: [logs]
     hides: [heartbeats, timers, forgotten]
     start: &two-left
@@ -69,7 +69,7 @@ steps:
       - en: What if a server crashes in the middle of a disk write?
         zh: 写磁盘写到一半宕机会怎样？
       - en: Does the leader keep retrying when a follower doesn't respond?
-        zh: follower 没有响应，leader 会一直重试吗？
+        zh: 跟随者没有响应，领导者会一直重试吗？
     shows: [logs]
     hides: [heartbeats, timers, forgotten]
     start:

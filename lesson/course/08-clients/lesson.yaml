@@ -6,7 +6,7 @@ steps:
   - id: who
     faq:
       - en: How does a client find the leader?
-        zh: 客户端怎么找到 leader？
+        zh: 客户端怎么找到领导者？
     hides: [heartbeats, timers]
     figures:
       history: {kind: history}
@@ -131,7 +131,7 @@ steps:
       - en: How does ReadIndex give linearizable reads?
         zh: 如何用 ReadIndex 实现线性一致读？
       - en: Why must the leader contact a majority before a read?
-        zh: 为什么 leader 读之前要向多数派确认？
+        zh: 为什么领导者读之前要向多数派确认？
       - en: Is Raft strongly consistent or eventually consistent?
         zh: Raft 是强一致性还是最终一致性？
     hides: [timers]
@@ -274,7 +274,7 @@ steps:
   - id: old-leader
     faq:
       - en: Can a client read stale data from an old leader?
-        zh: 客户端会从旧 leader 读到过期数据（脏读）吗？
+        zh: 客户端会从旧领导者读到过期数据（脏读）吗？
     hides: [messages, timers]
     figures:
       history: {kind: history, last: 2}

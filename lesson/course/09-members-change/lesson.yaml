@@ -11,7 +11,7 @@ steps:
       - en: How do I add a new node to a running cluster?
         zh: 如何给集群添加新节点（扩容）？
       - en: Why does a new server join as a non-voting learner?
-        zh: 新节点为什么先作为 learner 加入？
+        zh: 新节点为什么先作为学习者加入？
     shows: [logs, members]
     hides: [heartbeats, clients]
     start:
@@ -68,7 +68,7 @@ steps:
   - id: leaves
     faq:
       - en: What happens when the leader is removed from the cluster?
-        zh: 把 leader 从集群中移除会怎样？
+        zh: 把领导者从集群中移除会怎样？
     shows: [logs, members]
     hides: [heartbeats]
     start:

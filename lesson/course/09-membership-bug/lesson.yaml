@@ -181,7 +181,7 @@ steps:
   - id: own-entry-first
     faq:
       - en: Why must a leader commit an entry before it changes the configuration?
-        zh: 为什么 leader 要先提交一条日志才能变更成员？
+        zh: 为什么领导者要先提交一条日志才能变更成员？
     shows: [logs, members]
     hides: [messages, clients]
     figures:

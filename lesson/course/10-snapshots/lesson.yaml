@@ -13,7 +13,7 @@ steps:
       - en: How do snapshots and log compaction work?
         zh: 快照和日志压缩的原理是什么？
       - en: "Who takes a snapshot: the leader or every server?"
-        zh: 快照由 leader 还是每个节点自己生成？
+        zh: 快照由领导者还是每个节点自己生成？
       - en: When and how often should a server take a snapshot?
         zh: 什么时候生成快照，多久一次？
       - en: How many snapshots should a server keep?
@@ -171,9 +171,9 @@ steps:
   - id: away
     faq:
       - en: When does the leader send InstallSnapshot?
-        zh: leader 什么时候发送快照（InstallSnapshot）？
+        zh: 领导者什么时候发送快照（InstallSnapshot）？
       - en: What if a follower is too far behind and the entries it needs were compacted?
-        zh: follower 落后太多，需要的日志已被删除怎么办？
+        zh: 跟随者落后太多，需要的日志已被删除怎么办？
     shows: [logs, values]
     hides: [heartbeats, timers, clients, forgotten]
     start:

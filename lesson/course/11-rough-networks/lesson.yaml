@@ -116,9 +116,9 @@ steps:
   - id: deaf
     faq:
       - en: Does a leader step down when it loses contact with the majority?
-        zh: leader 联系不上多数节点时会主动退位吗？
+        zh: 领导者联系不上多数节点时会主动退位吗？
       - en: What if the leader can send but can't receive?
-        zh: leader 能发消息却收不到消息会怎样？
+        zh: 领导者能发消息却收不到消息会怎样？
     hides: [timers, counts]
     figures:
       client: {kind: history}
@@ -304,7 +304,7 @@ steps:
   - id: partial
     faq:
       - en: Can Raft get stuck without a leader in a partial partition?
-        zh: 部分网络分区时，Raft 会卡住选不出 leader 吗？
+        zh: 部分网络分区时，Raft 会卡住选不出领导者吗？
     hides: [messages, timers, clients]
     figures:
       reach: {kind: reach}

@@ -154,7 +154,7 @@ steps:
   - id: placement
     faq:
       - en: Where should the leader be placed?
-        zh: leader 应该放在哪个机房？
+        zh: 领导者应该放在哪个机房？
     figure: leader
     figures:
       client: {kind: map, alone: true, movable: true, client: S3, places: *five}

@@ -5,7 +5,7 @@ steps:
   - id: slow
     faq:
       - en: Is Raft guaranteed to elect a leader and make progress?
-        zh: Raft 一定能选出 leader 吗，会有活锁吗？
+        zh: Raft 一定能选出领导者吗，会有活锁吗？
       - en: What is the difference between safety and liveness?
         zh: 安全性和活性有什么区别？
     hides: [messages, counts]

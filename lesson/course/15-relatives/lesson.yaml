@@ -261,7 +261,7 @@ steps:
       - en: What is Multi-Raft?
         zh: 什么是 Multi-Raft？
       - en: Is the single leader a bottleneck, and how does Raft scale with sharding?
-        zh: 单个 leader 是瓶颈吗，如何分片扩展？
+        zh: 单个领导者是瓶颈吗，如何分片扩展？
     shows: [logs]
     hides: [heartbeats, timers]
     start:

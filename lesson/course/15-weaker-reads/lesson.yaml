@@ -6,7 +6,7 @@ steps:
   - id: own-write
     faq:
       - en: Can clients read from followers? Is the data stale?
-        zh: 可以从 follower 读吗，会读到旧数据吗？
+        zh: 可以从跟随者读吗，会读到旧数据吗？
       - en: How do I read my own writes?
         zh: 如何保证读到自己刚写的数据？
     shows: [logs, values]

@@ -3,7 +3,7 @@ practices: rough-networks
 keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者, disruptive server, 网卡抖动]
 faq:
   - en: Can a flaky network on one node disrupt the leader?
-    zh: 一个节点网络抖动会影响 leader 吗？
+    zh: 一个节点网络抖动会影响领导者吗？
 steps:
   # A server that was away comes back and deposes the leader.
   - id: harm

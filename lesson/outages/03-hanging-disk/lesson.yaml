@@ -3,13 +3,13 @@ practices: crash-and-memory
 keywords: [disk stall, gray failure, 灰色故障]
 faq:
   - en: What if the leader's disk hangs but it still sends heartbeats?
-    zh: leader 磁盘卡住但心跳正常会怎样？
+    zh: 领导者磁盘卡住但心跳正常会怎样？
 steps:
   # The leader's disk hangs, its copy is needed, and nobody deposes it.
   - id: harm
     faq:
       - en: Can the leader replicate in parallel with its own disk write?
-        zh: leader 可以一边写盘一边并行复制吗？
+        zh: 领导者可以一边写盘一边并行复制吗？
     hides: [timers]
     figures:
       beats: {kind: timers, before: 50ms, span: 500ms}

@@ -3,7 +3,7 @@ practices: replication
 keywords: [慢领导者, 领导权转移]
 faq:
   - en: What if the leader is slow but not dead?
-    zh: leader 很慢但没有宕机怎么办？
+    zh: 领导者很慢但没有宕机怎么办？
 steps:
   # The leader is slow, and yet fast enough to stay.
   - id: harm

@@ -3,7 +3,7 @@ practices: members-change
 keywords: [non-voting member, quorum]
 faq:
   - en: Do learners count toward the quorum?
-    zh: learner 算在多数派里吗？
+    zh: 学习者算在多数派里吗？
 steps:
   - id: without
     shows: [logs, members]

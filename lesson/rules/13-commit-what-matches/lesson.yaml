@@ -3,7 +3,7 @@ practices: same-logs
 keywords: [leaderCommit, heartbeat, State Machine Safety, 提交索引, 心跳]
 faq:
   - en: Why does a follower set commitIndex to min(leaderCommit, index of last new entry)?
-    zh: follower 的 commitIndex 为什么取 leaderCommit 和最后一条新日志的较小值？
+    zh: 跟随者的 commitIndex 为什么取 leaderCommit 和最后一条新日志的较小值？
 steps:
   - id: without
     shows: [logs]

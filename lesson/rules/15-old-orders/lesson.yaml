@@ -3,7 +3,7 @@ practices: four-questions
 keywords: [stale leader, fencing, 过期消息]
 faq:
   - en: Why do followers reject AppendEntries from an old leader?
-    zh: follower 为什么拒绝旧 leader 的日志？
+    zh: 跟随者为什么拒绝旧领导者的日志？
 steps:
   - id: without
     shows: [logs]

@@ -3,7 +3,7 @@ practices: four-questions
 keywords: [double vote, split brain, Election Safety, 重复投票, 脑裂]
 faq:
   - en: Should votedFor be cleared when a candidate steps down?
-    zh: 候选人退回 follower 时要清空 votedFor 吗？
+    zh: 候选人退回跟随者时要清空 votedFor 吗？
 steps:
   # S3 hears S1's heartbeats and S1 none of its answers, so S3 gets no entry. With one, its newer log would refuse S2 anyway.
   - id: without

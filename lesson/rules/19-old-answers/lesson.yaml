@@ -3,7 +3,7 @@ practices: replication
 keywords: [stale reply, matchIndex, AppendEntries, lost write, 过期回复]
 faq:
   - en: Should a leader ignore stale RPC replies from an earlier term?
-    zh: leader 要忽略过期的 RPC 响应吗？
+    zh: 领导者要忽略过期的 RPC 响应吗？
 steps:
   # S3's answer of term 2 is under way to S1 for 200 ms. Meanwhile S4 leads term 3, and replaces what S1 had, and then S1 leads term 4.
   - id: without

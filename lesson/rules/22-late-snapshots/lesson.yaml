@@ -3,7 +3,7 @@ practices: snapshots
 keywords: [InstallSnapshot, log suffix, compaction, lost write, 日志压缩]
 faq:
   - en: Does a follower keep its log after installing a snapshot?
-    zh: 安装快照后，follower 的日志要保留吗？
+    zh: 安装快照后，跟随者的日志要保留吗？
 steps:
   # A message with both entries is on its way to S3. A snapshot taken now follows it, with the first entry only.
   - id: without

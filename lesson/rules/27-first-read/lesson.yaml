@@ -3,7 +3,7 @@ practices: clients
 keywords: [ReadIndex, stale read, linearizability, 陈旧读, 线性一致性]
 faq:
   - en: Why can't a new leader serve reads right away?
-    zh: 新 leader 为什么不能立即处理读请求？
+    zh: 新领导者为什么不能立即处理读请求？
 steps:
   # What a new leader knows.
   - id: elected

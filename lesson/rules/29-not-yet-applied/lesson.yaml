@@ -6,7 +6,7 @@ steps:
   - id: follower
     faq:
       - en: How can a follower serve linearizable reads?
-        zh: follower 如何提供线性一致读（Follower Read）？
+        zh: 跟随者如何提供线性一致读（Follower Read）？
     shows: [logs, values]
     start:
       engine: 2

@@ -3,7 +3,7 @@ practices: clients
 keywords: [leader lease, stale read, linearizability, 陈旧读]
 faq:
   - en: When does a leader's lease start and expire?
-    zh: leader 的租约何时开始、何时过期？
+    zh: 领导者的租约何时开始、何时过期？
 steps:
   # What a lease rests on: who has heard from the leader votes for nobody else for a while.
   - id: promise
