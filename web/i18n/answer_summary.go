@@ -83,7 +83,7 @@ func (p *Printer) faults(a *why.Answer, record *why.Record) (text string) {
 		clause := p.cause(c, true)
 		isOutage := slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code)
 		if isOutage && c.Span > 0 && c.Until != 0 {
-			clause = p.T("why.until", A("clause", clause), A("until", p.moment(c.Until)))
+			clause = p.fill("why.until", map[string]any{"clause": clause, "until": p.moment(c.Until)})
 		} else if isOutage && c.Count > 1 {
 			if clauses = append(clauses, clause); i+1 < len(record.Faults) && record.Faults[i+1].Code == "cut" && c.Code == "cut" && record.Faults[i+1].Count > 1 {
 				continue // the parts of several partitions share a sentence

@@ -11,6 +11,7 @@ import (
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // outages are the faults that take a server away from the others. A search finds only as many of them as it takes to
@@ -181,7 +182,7 @@ func (r *recorder) pastOutages(present []answer.Culprit) (all []answer.Culprit) 
 		isTold := x.Lasts() && slices.ContainsFunc(present, func(c answer.Culprit) bool {
 			return (c.Code == x.Code || c.Code == "down" && x.Code == "wiped") && overlap(&c.Facts, &x.Facts)
 		})
-		return !isTold && (slices.Contains(relevant, x) || x.Code != "wiped" && r.isBlamed(x))
+		return !isTold && x.Until != max(x.At, 1) && (slices.Contains(relevant, x) || x.Code != "wiped" && r.isBlamed(x))
 	})
 	for _, code := range outages {
 		all = append(all, r.episodes(slices.DeleteFunc(slices.Clone(found), func(x *faults.Suspect) bool { return x.Code != code }))...)
@@ -202,7 +203,7 @@ func (r *recorder) episodes(found []*faults.Suspect) (all []answer.Culprit) {
 	}
 	for _, until := range slices.Sorted(maps.Keys(groups)) {
 		for _, c := range faults.Merged(groups[until]) {
-			if c.Until == until && count == 0 && c.Code != "wiped" {
+			if c.Until == until && count == 0 && r.endsWhole(&c) {
 				c.Span = until - c.At
 			}
 			c.Until, c.Partly, c.Remedies, c.Count = cmp.Or(c.Until, r.Now), false, nil, count
@@ -217,4 +218,18 @@ func (r *recorder) episodes(found []*faults.Suspect) (all []answer.Culprit) {
 		}
 	}
 	return all
+}
+
+// endsWhole reports whether an outage was in force everywhere until its end, and didn't go on as another one.
+func (r *recorder) endsWhole(c *answer.Culprit) bool {
+	goesOn := func(x *faults.Suspect) bool {
+		return slices.Contains(outages, x.Code) && x.At == c.Until && len(x.Links) > 0 == (len(c.Links) > 0) && overlap(&c.Facts, &x.Facts) &&
+			!slices.ContainsFunc(c.Links, func(l [2]raft.NodeID) bool { return !slices.Contains(x.Links, l) })
+	}
+	for _, given := range r.History.Commands {
+		if c.Code == "cut" && given.Action.Do == sim.DoHeal && given.At >= c.At && given.At < c.Until {
+			return false
+		}
+	}
+	return c.Code != "wiped" && c.Code != "loss" && !slices.ContainsFunc(r.suspects, goesOn)
 }
