@@ -143,7 +143,17 @@ func TestImagesMarkAnOverwrittenEntryUntilTheNextAction(t *testing.T) {
 				t.Fatalf("%s: %s", path, a.body)
 			}
 		}
+		var link struct{ URL string }
+		if err := json.Unmarshal([]byte(s.get("/s/"+made.ID+"/link").body), &link); err != nil {
+			t.Fatal(err)
+		}
+		_, packed, _ := strings.Cut(link.URL, "#")
+		// The entry that took the write's place is a no-op, which is otherwise a sliver without a label.
+		if image := s.get("/s/" + made.ID + "/stage.svg?legend=0").body; strings.Contains(image, ">no-op<") != want {
+			t.Errorf("after %q, want a labeled no-op: %t", more, want)
+		}
 		for path, want := range map[string]bool{
+			"/embed.svg?scenario=" + packed:                        want,
 			"/s/" + made.ID + "/stage.svg":                         want,
 			"/s/" + made.ID + "/logs.svg":                          want,
 			"/s/" + made.ID + "/stage.svg?at=1199999":              false,

@@ -313,12 +313,12 @@ test("a moment that is too long for an address, to embed", async (stage) => {
   await v.paused();
   await v.page.locator("header .tools [data-dialog=share]").click();
   await v.page.locator("pg-share [data-act=embed]").click();
-  const what = v.page.locator("pg-embed select[name=what]");
-  await what.locator("option").nth(2).waitFor({ state: "attached" });
+  const what = v.page.locator("pg-share select[name=what]");
+  await what.locator("[value=moment]").waitFor({ state: "attached" });
   const texts: string[] = [];
   for (let i = 0; i < (await what.locator("option").count()); i++) {
     await what.selectOption({ index: i });
-    texts.push(await v.page.locator("pg-embed textarea").inputValue());
+    texts.push(await v.page.locator("pg-share [name=snippet]").inputValue());
   }
   assert.match(texts.join("\n"), /\/embed\?scenario=[a-z2-7]{16}/, "it is kept under a short name");
 });

@@ -28,6 +28,6 @@ test("Share offers no link that has too many events to open", async ({ still }) 
   await v.page.getByText(words("ui.share.tooManyEvents")).waitFor();
   assert.equal(await v.page.locator("[name=moment]").count(), 0);
   await v.page.locator("pg-share [data-act=embed]").click();
-  await v.page.locator("pg-embed [value=live]").waitFor({ state: "attached" });
-  assert.equal(await v.page.locator("pg-embed [value=moment]").count(), 0);
+  await v.page.locator("pg-share [value=live]").waitFor({ state: "attached" });
+  assert.equal(await v.page.locator("pg-share [value=moment]").count(), 0);
 });

@@ -33,7 +33,7 @@ const sizes = {
   embed: { viewport: { width: 640, height: 480 } },
 } as const;
 
-const dialogs = ["palette", "help", "rules", "options", "network", "members", "links", "client", "partition", "share", "embed"] as const;
+const dialogs = ["palette", "help", "rules", "options", "network", "members", "links", "client", "partition", "share"] as const;
 
 const scenes: Readonly<Record<string, Scene>> = {
   stage: { play: stage },

@@ -48,25 +48,35 @@ async function fromDisk(beside: Page, body: (page: Page) => Promise<void>) {
 
 test("Share saves a figure and the logs", async (stage) => {
   const dialog = await shareDialog(stage);
+  await dialog.getByLabel(words("ui.share.image")).check();
   await dialog.locator("select[name=picture]").selectOption("logs");
+  await dialog.locator("select[name=format]").selectOption("svg");
   await dialog.getByLabel(words("ui.share.legend")).uncheck();
-  const logs = await saved(dialog.getByRole("link", { name: "SVG" }));
+  assert.equal(await dialog.getByRole("slider").count(), 0, "the logs have no time range");
+  const logs = await saved(dialog.getByRole("button", { name: "Download SVG" }));
+  const preview = await dialog.locator('.preview [aria-busy="false"] img').getAttribute("src");
+  assert.equal(decodeURIComponent(preview?.replace(/^.*?,/, "") ?? ""), logs.bytes.toString());
   assert.equal(logs.name, "raft-logs-en-light.svg");
   assert.match(logs.bytes.toString(), /Entry 1: no-op, term 1/);
   assert.doesNotMatch(logs.bytes.toString(), />no-op</, "only the legend names a sliver");
 
-  const figure = await saved(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
+  await dialog.getByLabel(words("ui.share.figure")).check();
+  const figure = await saved(dialog.getByRole("button", { name: "Download HTML" }));
   assert.equal(figure.name, "raft-figure.html");
   assert.match(figure.bytes.toString(), /<script id="payload"/);
 });
 
 test("Share saves an animation as GIF and as WebM, and can cancel that", async (stage) => {
   const dialog = await shareDialog(stage);
-  await dialog.locator("select[name=picture]").selectOption("film");
+  await dialog.getByLabel(words("ui.share.animation")).check();
+  const format = dialog.locator("select[name=format]");
+  await format.selectOption("webm");
   await dialog.getByRole("button", { name: "WebM" }).click();
   await dialog.getByRole("button", { name: words("ui.share.cancel") }).click();
+  await format.selectOption("gif");
   const gif = await saved(dialog.getByRole("button", { name: "GIF" }));
   assert.equal(gif.name, "raft-animation-en-light.gif");
+  await format.selectOption("webm");
   const webm = await saved(dialog.getByRole("button", { name: "WebM" }));
   assert.equal(webm.name, "raft-animation-en-light.webm");
 

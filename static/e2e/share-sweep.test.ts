@@ -92,7 +92,7 @@ test("in a lesson, Share opens on the lesson and without an error", async ({ pro
     await page.frameLocator("pg-share iframe").locator("a.begin").waitFor();
     await page.locator("pg-share [data-act=export]").click();
     const empty = page.getByText(words("ui.share.story.empty"));
-    await empty.or(page.locator("pg-share :is(a[href*='figure.html'], [role=alert])")).waitFor();
+    await empty.or(page.locator("pg-share :is(footer .main:enabled, [role=alert])")).waitFor();
     assert.deepEqual(await page.locator("pg-share [role=alert]").allInnerTexts(), [], step);
     if (step === unstarted) await empty.waitFor();
     if (await empty.isVisible()) continue;

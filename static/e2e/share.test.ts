@@ -25,15 +25,17 @@ test("full and short links to a moment open a new cluster, and a truncated link 
   assert.match(url, /\/open\?panels=logs#1\.[\w-]+$/);
   await v.page.locator("pg-share [data-copy=moment]").tap();
   await v.page.locator("pg-share .done:not(:empty)").waitFor();
-  await v.page.locator("pg-share [data-send=moment]").tap();
+  await v.page.locator("pg-share footer button:not(.main)").tap();
   assert.equal(await v.page.evaluate(() => document.body.dataset["sent"]), url, "the phone's own sharing gets the link");
 
   // A finger moves the ends of the part that diagrams show.
   await v.page.locator("pg-share [data-act=export]").tap();
-  const diagram = v.page.locator('pg-share a[href*="sequence.mmd"]');
-  assert.match((await diagram.getAttribute("href")) ?? "", /&from=0&to=400000$/, "at first all of the run");
+  await v.page.locator("pg-share [value=more]").tap();
+  await v.page.locator("pg-share [name=other]").selectOption("sequence.mmd");
+  const diagram = v.page.locator('pg-share [data-file*="sequence.mmd"]');
+  assert.match((await diagram.getAttribute("data-file")) ?? "", /&from=0&to=400000$/, "at first all of the run");
   await v.page.locator("pg-share input[name=to]").tap({ position: { x: 100, y: 14 } });
-  await v.page.locator('pg-share a[href*="sequence.mmd"]:not([href$="&to=400000"])').waitFor();
+  await v.page.locator('pg-share [data-file*="sequence.mmd"]:not([data-file$="&to=400000"])').waitFor();
   await v.page.locator("pg-share [data-act=link]").tap();
   await v.page.locator("pg-share [data-act=shorten]").tap();
   await v.page.waitForFunction((long) => document.querySelector<HTMLInputElement>("pg-share input[name=moment]")?.value !== long, url);
@@ -68,7 +70,7 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   await dialog.locator("[data-copy=story]:enabled").waitFor();
   assert.ok(!(await dialog.innerHTML()).includes(v.control.split("/").at(-1) ?? ""));
   await dialog.locator("[data-act=link]").click();
-  await dialog.locator("input[name=live]").waitFor();
+  await dialog.getByRole("radio", { name: words("ui.share.live") }).check();
   const control = v.control.split("/").at(-1) ?? "none";
   assert.ok(control.length > 20);
   assert.ok(!(await dialog.innerHTML()).includes(control));
@@ -81,7 +83,10 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   const then = await v.now();
   await v.act({ do: "seek", at: then + 50_000 });
   await v.passes(then + 50_000);
-  assert.match((await dialog.locator('a[href*="stage.svg"]').getAttribute("href")) ?? "", new RegExp(`[?&]at=${then}$`));
+  await dialog.getByLabel(words("ui.share.image")).check();
+  const previewed = async (): Promise<string> => (await dialog.locator("[data-file]").getAttribute("data-file")) ?? "";
+  assert.match(await previewed(), new RegExp(`^[^?]*/v/.*stage.svg.*&at=${then}$`));
+  await dialog.locator("select[name=picture]").selectOption("spacetime");
 
   // Keys and the mouse move the ends of the part that diagrams and films show.
   const end = (name: "ui.share.from" | "ui.share.to"): Locator => dialog.getByRole("slider", { name: `${words("ui.share.part")}: ${words(name)}` });
@@ -92,11 +97,10 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   await v.page.mouse.down();
   await v.page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 3 });
   await v.page.mouse.up();
-  const [, from = "", to = ""] = /&from=(\d+)&to=(\d+)$/.exec((await dialog.locator('a[href*="shiviz.log"]').getAttribute("href")) ?? "") ?? [];
+  const [, from = "", to = ""] = /&from=(\d+)&at=(\d+)$/.exec(await previewed()) ?? [];
   assert.equal(from, "1000");
   assert.ok(Number(to) > then / 3 && Number(to) < (2 * then) / 3, to);
 
-  await dialog.locator("select[name=picture]").selectOption("spacetime");
   await dialog.locator("select[name=theme]").selectOption({ index: 1 });
   const saving = v.page.waitForEvent("download");
   await dialog.getByRole("button", { name: "PNG" }).click();
@@ -106,9 +110,11 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.equal(png.subarray(1, 4).toString(), "PNG");
   assert.equal(png.readUInt32BE(16), 2400, "twice as wide as the picture");
 
+  await dialog.getByLabel(words("ui.share.more")).check();
   for (const [name, begins] of [["events.ndjson", "{\"seq\":1,"], ["scenario.json", "{\"version\":1,"], ["sequence.mmd", "sequenceDiagram"], ["shiviz.log", ""], ["porcupine.html", "<!doctype html>"]] as const) {
     const file = v.page.waitForEvent("download");
-    await dialog.locator(`.files a[href*="${name.split(".")[0]}"]`).click();
+    await dialog.locator("[name=other]").selectOption(name.replace(/\.(nd)?json$/, ""));
+    await dialog.locator("footer .main").click();
     const got = await file;
     assert.equal(got.suggestedFilename(), `raft-${name}`);
     assert.ok((await readFile(await got.path(), "utf8")).startsWith(begins), name);
@@ -116,10 +122,14 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
 
   // What is embedded leads to no control either.
   await dialog.locator("[data-act=embed]").click();
-  const embed = v.page.locator("pg-embed dialog[open]");
+  const embed = v.page.locator("pg-share dialog[open]");
   const what = embed.locator("select[name=what]");
   await what.locator("option").nth(2).waitFor({ state: "attached" });
   assert.match(await embed.locator("textarea").inputValue(), /^<iframe src="raft-figure.html"/, "students can't reach this server");
+  await what.selectOption("cluster");
+  await embed.getByText(words("ui.embed.engine.later")).waitFor();
+  await what.selectOption("moment");
+  await embed.getByText(words("ui.embed.engine.now")).waitFor();
   await what.selectOption("cluster");
   await embed.locator("input[name=site]").fill("../raft/");
   assert.match(await embed.locator("textarea").inputValue(), /^<iframe src="\.\.\/raft\/embed\/\?servers=5&amp;seed=7"/);
@@ -139,20 +149,24 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
 
   // Students can't reach this server, so the dialog offers the file, and then the code for it.
   await what.selectOption("story");
-  const note = embed.getByRole("note").filter({ hasText: "only on this computer" });
-  const [figure] = await Promise.all([v.page.waitForEvent("download"), note.getByRole("button").click()]);
-  await note.waitFor({ state: "detached" });
+  await embed.getByRole("note").filter({ hasText: "only on this computer" }).waitFor();
+  await embed.locator("select[name=target]").selectOption("file");
+  const [figure] = await Promise.all([v.page.waitForEvent("download"), embed.locator("footer .main").click()]);
+  await embed.locator(".main[data-copy=snippet]").waitFor();
   assert.ok((await embed.locator("textarea").inputValue()).startsWith(`<iframe src="${figure.suggestedFilename()}"`));
 });
 
-test("Embed previews this run with the live ring, readable on a phone, and the preview starts", async ({ still }) => {
+test("Embed previews this run with the live ring, which is readable on a phone and starts", async ({ still }) => {
   const v = await still({ viewport: { width: 426, height: 900 } });
   const { server } = await v.elect();
   await v.act({ do: "crash", server });
   await v.fromSiteMenu("ui.share");
   await v.page.locator("pg-share [data-act=embed]").click();
-  await v.page.locator("pg-embed select[name=what]").selectOption("moment");
-  const preview = v.page.frameLocator("pg-embed iframe");
+  await v.page.locator("pg-share select[name=what]").selectOption("moment");
+  // On a phone, the preview is scaled down, so measure the embed itself.
+  const preview = v.page;
+  await preview.setViewportSize({ width: 360, height: 600 });
+  await preview.goto(await v.page.locator('pg-share iframe[src*="scenario="]').evaluate(({ src }: HTMLIFrameElement) => src));
   const crashed = `pg-ring [data-server="${server}"][data-status="crashed"]`;
   await preview.locator(`.poster ${crashed}`).waitFor();
   await preview.locator("a.begin").click({ trial: true });
@@ -165,13 +179,14 @@ test("Embed previews this run with the live ring, readable on a phone, and the p
 
 test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {
   const v = await still({ viewport: { width: 360, height: 640 } }, { servers: 3 });
-  const section = v.page.locator("pg-share .lesson-step");
+  const section = v.page.locator("pg-share");
   const chooseGoal = async (): Promise<void> => {
     await v.fromSiteMenu("ui.share", "en");
     await v.page.locator("pg-share [data-act=link]").click();
     await v.page.locator("pg-share input[name=moment]").waitFor();
     await v.page.locator("pg-share [data-act=export]").click();
-    await section.getByRole("button", { name: words("ui.lessonStep.choose") }).click();
+    await section.getByLabel(words("ui.share.more")).check();
+    await section.locator("[name=other]").selectOption("step");
   };
   await chooseGoal();
   await section.getByText(words("ui.lessonStep.noMoves")).waitFor();
@@ -183,11 +198,38 @@ test("a run is saved as a lesson step with the goal that was chosen, or the dial
   await goals.waitFor();
   const index = (await goals.locator("option").allInnerTexts()).findIndex((label) => label.startsWith("The write x = 1 succeeds"));
   assert.ok(index > 0, "the write comes after its commit");
-  const link = section.getByRole("link");
-  const first = await link.getAttribute("href");
   await goals.selectOption({ index });
-  assert.notEqual(await link.getAttribute("href"), first);
-  const [download] = await Promise.all([v.page.waitForEvent("download"), link.click()]);
+  const asked = v.page.waitForRequest(new RegExp(`lesson.zip.*&goal=${await goals.inputValue()}$`));
+  const [download] = await Promise.all([v.page.waitForEvent("download"), section.locator("footer .main").click(), asked]);
   assert.equal(download.suggestedFilename(), "raft-lesson.zip");
   assert.ok((await readFile(await download.path())).includes("my-lesson/lesson.yaml"));
+});
+
+test("the tabs, the close button and the one primary button stay in place, and a still marks an overwrite", async ({ still }) => {
+  const v = await still({ viewport: { width: 1366, height: 768 } });
+  await v.act({ do: "seek", at: 600_000 });
+  await v.act({ do: "partition", groups: [["S3"], ["S1", "S2", "S4", "S5"]] });
+  await v.act({ do: "write", key: "x", value: "2", to: "S3" });
+  await v.act({ do: "seek", at: 1_200_000 });
+  await v.act({ do: "healAll" });
+  await v.act({ do: "seek", at: 1_500_000 });
+  await v.passes(1_500_000);
+  await v.button("ui.share").click();
+  const dialog = v.page.locator("pg-share dialog");
+  await dialog.locator("[data-act=shorten]").click();
+  await dialog.locator("[data-act=shorten]").waitFor({ state: "detached" });
+  assert.match(await dialog.locator("[name=story]").inputValue(), /story=[a-z2-7]{16}$/);
+  for (const viewport of [{ width: 390, height: 664 }, { width: 1366, height: 768 }]) {
+    await v.page.setViewportSize(viewport);
+    const layouts = new Set<string>();
+    for (const tab of ["story", "link", "export", "embed"]) {
+      await dialog.locator(`[data-act=${tab}]`).click();
+      const [main, ...boxes] = await Promise.all(["footer .main:enabled", "header .bare", ".share-tabs", ".preview"].map((part) => dialog.locator(part).boundingBox()));
+      layouts.add(JSON.stringify([main?.y, boxes]));
+    }
+    assert.equal(layouts.size, 1, [...layouts].join("\n"));
+  }
+  assert.equal(await dialog.locator("[name=target] [value=site]").count(), 1, "an embed keeps the story's full link");
+  await dialog.locator("[name=what]").selectOption("moment");
+  await dialog.frameLocator("iframe").locator(".poster").getByText("x=2 was overwritten on S3").waitFor();
 });

@@ -258,17 +258,26 @@ test("static exports", async (t) => {
       await dialog.frameLocator("iframe").locator("#player [data-current]", { hasText: "My words" }).waitFor();
       assert.equal(engines, 0, "the preview uses the page's engine");
       await dialog.locator("[data-act=export]").click();
-      const figure = await download(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
+      const main = dialog.locator("footer .main");
+      const figure = await download(main);
+      await dialog.getByLabel(words("ui.share.image")).check();
+      await dialog.locator(".preview img").waitFor();
+      assert.match(readFileSync(await download(main), "latin1"), /^.PNG/);
+      await dialog.locator("[name=format]").selectOption("svg");
       for (const picture of ["stage", "logs", "spacetime", "film"]) {
-        await dialog.locator("select[name=picture]").selectOption(picture);
-        assert.match(readFileSync(await download(dialog.getByRole("link", { name: "SVG" })), "utf8"), /^<svg /);
+        if (picture === "film") await dialog.getByLabel(words("ui.share.animation")).check();
+        else await dialog.locator("select[name=picture]").selectOption(picture);
+        assert.match(readFileSync(await download(main), "utf8"), /^<svg /);
       }
-      await dialog.locator("select[name=picture]").selectOption("stage");
-      assert.match(readFileSync(await download(dialog.getByRole("button", { name: "PNG" })), "latin1"), /^.PNG/);
-      for (const summary of await dialog.locator("details:not([open]) > summary").all()) await summary.click();
-      const others = await dialog.locator("li a[download]").all();
-      assert.ok(others.length >= 3);
-      for (const link of others) assert.notEqual(readFileSync(await download(link), "utf8"), "");
+      await dialog.getByLabel(words("ui.share.more")).check();
+      for (const other of ["story", "scenario", "events", "sequence.mmd", "shiviz.log", "porcupine.html"]) {
+        await dialog.locator("[name=other]").selectOption(other);
+        assert.notEqual(readFileSync(await download(main), "utf8"), "");
+      }
+      await dialog.locator("[data-act=embed]").click();
+      await dialog.locator("[name=target]").selectOption("html");
+      const megabytes = Math.round(Number(await page.evaluate("raftSite.bytes")) / 1e6);
+      await dialog.getByRole("note").getByText(`about ${megabytes} MB`).waitFor();
 
       await visiting(browser, { offline: true }, async (reader) => {
         await reader.goto(pathToFileURL(figure).href);
@@ -332,6 +341,9 @@ test("static exports", async (t) => {
         await page.getByRole("progressbar", { name: words("ui.site.loading") }).waitFor();
         await page.getByRole("button", { name: words("ui.tour.button.elect") }).click();
         await page.getByRole("status").getByText(words("ui.site.pressed")).waitFor();
+        await page.getByRole("button", { name: `${words("ui.site.busy")} 0%` }).waitFor();
+        const bar = await page.getByRole("progressbar").boundingBox();
+        assert.ok(bar && bar.y + bar.height <= 8, "the bar covers no control");
         interrupt();
         await page.getByRole("alert").getByText(words("ui.site.failed")).waitFor();
         await noViolations(page, "when the engine has failed");

@@ -177,16 +177,16 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   const embed = page.getByRole("group", { name: "A forgotten vote" }).getByText("Embed");
   const tab = (name: string) => page.locator(`dialog[open] [data-act=${name}]`).click();
   await embed.click();
-  await page.frameLocator("pg-embed iframe").locator(caption).waitFor();
-  const preview = await page.locator("pg-embed iframe").boundingBox();
-  const dialog = await page.locator("pg-embed dialog").boundingBox();
+  await page.frameLocator("pg-share iframe").locator(caption).waitFor();
+  const preview = await page.locator("pg-share iframe").boundingBox();
+  const dialog = await page.locator("pg-share dialog").boundingBox();
   assert.ok(preview && dialog && preview.y + preview.height <= dialog.y + dialog.height, "the preview is cut off");
-  const paging = page.frameLocator("pg-embed iframe").locator(".paging");
+  const paging = page.frameLocator("pg-share iframe").locator(".paging");
   await paging.filter({ hasNotText: words("ui.storyPage.try") }).waitFor();
-  await page.locator("pg-embed [name=target]").selectOption("html");
+  await page.locator("pg-share [name=target]").selectOption("html");
   await paging.locator(".try").waitFor();
   await tab("export");
-  await page.getByRole("button", { name: "PNG" }).waitFor();
+  await page.getByRole("button", { name: "Download HTML" }).waitFor();
   await page.keyboard.press("Escape");
   await page.waitForURL(/\/teaching$/);
 
@@ -210,8 +210,8 @@ test("Teach's figures can be downloaded, embedded and shown, and a question leav
   const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
   assert.equal(saved.suggestedFilename(), "a-forgotten-vote-makes-two-leaders.html");
   await choose("A forgotten vote", "Embed");
-  await page.locator("pg-embed [name=target]").selectOption("html");
-  assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=fail-durableVote"/);
+  await page.locator("pg-share [name=target]").selectOption("html");
+  assert.match(await page.locator("pg-share [name=snippet]").inputValue(), /embed\?story=fail-durableVote"/);
 
   const teacher = page.frameLocator(".class-story iframe");
   await choose("A forgotten vote", "Show to a class");

@@ -117,7 +117,10 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   assert.equal(await page.getByLabel("Caption of chapter 1").first().inputValue(), "My <b>own</b> words");
   assert.equal(await page.locator("[name=switch]").inputValue(), "rule randomTimeouts");
   await page.locator("pg-share [data-act=embed]").click();
-  assert.match(await page.locator("pg-embed textarea").inputValue(), /src="a-crash.html" title="A &lt;crash&gt;"/);
+  assert.match(
+    await page.locator("pg-share [name=snippet]").inputValue(),
+    /src="a-crash.html" title="A &lt;crash&gt;"/,
+  );
 });
 
 test("an edited figure is offered on the original's page, and its file opens for editing", async (stage) => {
@@ -128,7 +131,7 @@ test("an edited figure is offered on the original's page, and its file opens for
   await page.locator("pg-share [data-copy=story]:enabled").waitFor();
   const title = "第七周: </script> votes";
   await page.locator("pg-share [name=title]").fill(title);
-  const download = page.getByRole("link", { name: words("ui.share.figure.download") });
+  const download = page.getByRole("button", { name: "Download HTML" });
   const [file] = await Promise.all([page.waitForEvent("download"), download.click()]);
   assert.equal(file.suggestedFilename(), "第七周-script-votes.html");
 

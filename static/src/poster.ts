@@ -3,7 +3,9 @@
 import { withoutSession } from "./exported-figure/picture";
 import { pageData } from "./page/boot";
 import { Past } from "./run/past";
+import type { Model } from "./views/model";
 import type { View } from "./views/view";
+import type { State } from "./wire/protocol";
 import { translator } from "./words/i18n";
 import { storyteller } from "./words/story";
 
@@ -11,11 +13,15 @@ const { keyframe, messages, htmlLang } = pageData();
 const { state, seq } = keyframe;
 const [past, words] = [new Past(state, seq), translator(messages, htmlLang)];
 const moment = { state, seq, past, shown: state.now, present: state.now, playing: false, motion: true, selected: "" };
-const model = {
+// See poster in internal/web/embeds.
+const losers = (keyframe as { readonly lost?: Partial<State> }).lost?.servers ?? [];
+const entry = losers[0]?.log[0];
+const model: Model = {
   ...withoutSession,
   ...moment,
   words,
   hasStory: true,
+  overwritten: entry && { kind: "overwritten", entry, servers: losers.map(({ server }) => server) },
   story: storyteller(words, true)(past, seq, state),
 };
 for (const view of document.querySelectorAll<View>("pg-ring, pg-stored")) view.draw(model);

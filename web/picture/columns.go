@@ -33,7 +33,7 @@ func widthOfAll(columns []column) (width float64) {
 	return width
 }
 
-// fitColumns chooses the indexes that fit in a width: the counted write, the first conflict, and then the newest entries. It
+// fitColumns chooses the indexes that fit in a width: the counted or overwritten write, the first conflict, and then the newest entries. It
 // follows static/src/views/log/columns.ts.
 func (t *table) fitColumns(room float64) []column {
 	first, last := snapshotIndex(&t.state.Servers[0]), raft.Index(0)
@@ -86,7 +86,7 @@ func (t *table) fitColumns(room float64) []column {
 		}
 		return fits
 	}
-	for _, index := range []raft.Index{t.counted, conflict, last, written} {
+	for _, index := range []raft.Index{t.counted, t.overwrite.index(), conflict, last, written} {
 		if !add(index) {
 			return arranged(chosen)
 		}

@@ -62,7 +62,7 @@ func (o *Options) entryText(e *raft.Entry) string {
 
 func (t *table) contentOf(e *raft.Entry) content {
 	short := t.o.Words.T("ui.log.shortTerm", i18n.A("term", int64(e.Term)))
-	matters := t.extent.matters(e)
+	matters := t.extent.matters(e) || e.Index == t.overwrite.index()
 	isPlainNoOp := e.Kind == raft.NoOp && !matters
 	switch {
 	case isGap(e) || e.Term == 0 || isPlainNoOp && t.terms != termsAll && t.terms != termsOnly:

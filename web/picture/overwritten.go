@@ -17,6 +17,23 @@ type overwrite struct {
 	servers []raft.NodeID
 }
 
+// index is 0 if nothing was overwritten.
+func (o overwrite) index() raft.Index {
+	if o.entry == nil {
+		return 0
+	}
+	return o.entry.Index
+}
+
+// Overwritten returns the entry that has been overwritten since v.Earlier, or nil, and the servers that had it.
+func (v View) Overwritten(now *sim.State) (*raft.Entry, []raft.NodeID) {
+	if v.Earlier == nil {
+		return nil, nil
+	}
+	o := overwriteSince(v.Earlier, now)
+	return o.entry, o.servers
+}
+
 // overwriteSince finds the first write that has been overwritten between two states, or else a no-op. Its entry may be nil.
 func overwriteSince(earlier, now *sim.State) (found overwrite) {
 	for i := range min(len(earlier.Servers), len(now.Servers)) {
@@ -84,7 +101,7 @@ func (t *table) markOverwrite() bool {
 
 // frameOverwrite frames a cell if its server had the overwritten entry there.
 func (t *table) frameOverwrite(s *sim.ServerState, c column, cell box) {
-	if o := t.overwrite; o.entry != nil && o.entry.Index == c.index && !c.hides && slices.Contains(o.servers, s.Server) {
+	if o := t.overwrite; o.index() == c.index && !c.hides && slices.Contains(o.servers, s.Server) {
 		t.outline(around(center(cell), cell.Width+2, cell.Height-t.size(2, 0)), 7, "", t.danger, 2, "")
 	}
 }

@@ -22,20 +22,25 @@ func Still(servers int, title, begin string, o Options) string {
 	for i := range servers {
 		state.Servers = append(state.Servers, sim.ServerState{Server: raft.NodeID(i + 1), Role: "follower", Status: sim.StatusUp})
 	}
-	return still(&state, stillTexts{title: title, description: title, begin: begin}, o)
+	return View{}.still(&state, stillTexts{title: title, description: title, begin: begin}, o)
 }
 
 // StillOf is like Still, but draws a moment of a run. broken are the rules that are turned off at some time of the run.
 func StillOf(cluster *sim.Cluster, broken raft.RuleSet, title, begin string, o Options) string {
+	return View{}.StillOf(cluster, broken, title, begin, o)
+}
+
+// StillOf is like the function of that name, but draws the given view.
+func (v View) StillOf(cluster *sim.Cluster, broken raft.RuleSet, title, begin string, o Options) string {
 	state := cluster.State()
 	o = o.in(cluster)
-	return still(&state, stillTexts{title, o.described(&state), begin, o.warning(cluster, broken)}, o)
+	return v.still(&state, stillTexts{title, o.described(&state), begin, o.warning(cluster, broken)}, o)
 }
 
 type stillTexts struct{ title, description, begin, warning string }
 
-func still(state *sim.State, texts stillTexts, o Options) string {
-	s := newScene(state, View{}, &o)
+func (v View) still(state *sim.State, texts stillTexts, o Options) string {
+	s := newScene(state, v, &o)
 	s.zoom = stillZoom
 	y := float64(stillRing)
 	if s.count > 0 {

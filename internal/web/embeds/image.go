@@ -12,7 +12,7 @@ import (
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
-	"raftplayground/raft/check"
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
@@ -41,9 +41,9 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 		if o.story != nil {
 			title = cmp.Or(o.story.Title.In(printer), printer.T("ui.title"))
 		}
-		err := h.replay(r.Context(), o, func(ctx context.Context, cluster *sim.Cluster, run sim.Scenario) (err error) {
+		err := h.replay(r.Context(), o, func(ctx context.Context, cluster *sim.Cluster, view picture.View, run sim.Scenario) (err error) {
 			if _, err = budget.From(ctx).State(cluster); err == nil {
-				image = picture.StillOf(cluster, run.Breaks(), title, printer.T("ui.embed.begin"), style)
+				image = view.StillOf(cluster, run.Breaks(), title, printer.T("ui.embed.begin"), style)
 			}
 			return err
 		})
@@ -66,14 +66,22 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 // poster returns the keyframe from which an embed's page draws a recorded run before it is started. It returns nil if the
 // run can't be replayed now. The page then shows an idle cluster, and starting it reports any error.
 func (h *Handlers) poster(ctx context.Context, o options) (keyframe json.RawMessage) {
-	_ = h.replay(ctx, o, func(ctx context.Context, cluster *sim.Cluster, _ sim.Scenario) error {
+	_ = h.replay(ctx, o, func(ctx context.Context, cluster *sim.Cluster, view picture.View, _ sim.Scenario) error {
 		state, err := budget.From(ctx).State(cluster)
 		if err != nil {
 			return err
 		}
-		text, err := state.AppendJSON(nil)
-		if err == nil {
-			keyframe = fmt.Appendf(nil, `{"kind":"keyframe","epoch":"poster","seq":%d,"playing":false,"speed":1,"state":%s}`, cluster.Seq(), text)
+		// "lost" has the servers whose entry was overwritten, each with only that entry.
+		var lost sim.State
+		entry, servers := view.Overwritten(&state)
+		for _, id := range servers {
+			lost.Servers = append(lost.Servers, sim.ServerState{Server: id, Log: []raft.Entry{*entry}})
+		}
+		stateText, stateErr := state.AppendJSON(nil)
+		lostText, lostErr := lost.AppendJSON(nil)
+		if err = errors.Join(stateErr, lostErr); err == nil {
+			keyframe = fmt.Appendf(nil, `{"kind":"keyframe","epoch":"poster","seq":%d,"playing":false,"speed":1,"state":%s,"lost":%s}`,
+				cluster.Seq(), stateText, lostText)
 		}
 		return err
 	})
@@ -82,7 +90,7 @@ func (h *Handlers) poster(ctx context.Context, o options) (keyframe json.RawMess
 
 // replay calls draw with a recorded run at the embed's start time. It does nothing if that would take too much work, since
 // the server would repeat it for everyone who scrolls past.
-func (h *Handlers) replay(ctx context.Context, o options, draw func(context.Context, *sim.Cluster, sim.Scenario) error) error {
+func (h *Handlers) replay(ctx context.Context, o options, draw func(context.Context, *sim.Cluster, picture.View, sim.Scenario) error) error {
 	run := *o.run
 	if o.at != nil {
 		var err error
@@ -95,9 +103,9 @@ func (h *Handlers) replay(ctx context.Context, o options, draw func(context.Cont
 	}
 	return h.Drawing.Do(ctx, func() error {
 		ctx := budget.With(ctx, imageBudget)
-		cluster, err := budget.From(ctx).Run(&run, nil, check.All()) // the image marks wrong answers
+		cluster, earlier, err := drawing.Replay(budget.From(ctx), run)
 		if err == nil {
-			err = draw(ctx, cluster, run)
+			err = draw(ctx, cluster, picture.View{Earlier: earlier}, run)
 		}
 		switch {
 		case err == nil || errors.Is(err, budget.ErrExceeded):

@@ -16,8 +16,6 @@ import (
 	"raftplayground/internal/text/linktext"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
-	"raftplayground/raft/check"
-	"raftplayground/raft/sim"
 	"raftplayground/web/picture"
 )
 
@@ -147,7 +145,10 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	}
 	var image string
 	err = h.inSlot(r.Context(), func() error {
-		cluster, earlier, err := replay(budget.From(r.Context()), run)
+		cluster, earlier, err := drawing.Replay(budget.From(r.Context()), run)
+		if err == nil {
+			_, err = budget.From(r.Context()).State(cluster)
+		}
 		if err == nil {
 			view := s.View(s.Chapters[n-1])
 			view.Earlier = earlier
@@ -160,32 +161,6 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	}
 	httpx.Download(w, r, fmt.Sprintf("chapter-%d.svg", n))
 	return (&recorded{gzipped: compress([]byte(image))}).serve(w, r, "image/svg+xml; charset=utf-8")
-}
-
-// replay returns the cluster at the end of a run, and the state for picture.View.Earlier.
-func replay(meter *budget.Meter, run sim.Scenario) (cluster *sim.Cluster, earlier *sim.State, err error) {
-	if cluster, err = meter.NewCluster(run.Begin(), nil, check.All()); err != nil {
-		return nil, nil, err
-	}
-	for _, a := range run.Actions {
-		if a.At > cluster.Now() && a.At == run.Actions[len(run.Actions)-1].At {
-			if err := meter.RunUntil(cluster, a.At-1); err != nil {
-				return nil, nil, err
-			}
-			state, err := meter.StateWithoutHash(cluster)
-			if err != nil {
-				return nil, nil, err
-			}
-			earlier = &state
-		}
-		if err := meter.Do(cluster, a); err != nil {
-			return nil, nil, err
-		}
-	}
-	if err = meter.RunUntil(cluster, run.Until); err == nil {
-		_, err = meter.State(cluster)
-	}
-	return cluster, earlier, err
 }
 
 // Animation returns the story as an animated image.

@@ -175,7 +175,6 @@ const dialogs: Readonly<Record<Dialog, Partial<Extract<Intent, { kind: "dialog" 
   why: { question: { ask: "leader" } },
   repeat: {},
   share: { tab: "story" },
-  embed: {},
   "class-code": {},
   "class-roster": {},
   "class-ask": {},
@@ -202,7 +201,7 @@ export const places: readonly Place[] = [
     open: raise({ ...about, kind: "dialog", dialog: name as Dialog }),
     ...modal,
   })),
-  ...(["link", "export"] as const).map((tab) => ({
+  ...(["link", "embed", "export"] as const).map((tab) => ({
     name: `dialog share, ${tab}`,
     route: cluster,
     open: raise({ kind: "dialog", dialog: "share", tab }),

@@ -32,7 +32,7 @@ export function does(label: string, command: Command, now: Context, more: Partia
 }
 
 /** Dialogs about what only the playground's own clusters have. */
-const ofOwnClusters: readonly Dialog[] = ["why", "rules", "compare", "repeat", "share", "embed"];
+const ofOwnClusters: readonly Dialog[] = ["why", "rules", "compare", "repeat", "share"];
 
 /** offered leaves out what can never be done: to another program's run, or with Multi-Paxos. */
 export function offered<A extends Action>(all: readonly A[], { only, state, words: { t } }: Context): readonly A[] {

@@ -9,7 +9,7 @@ import type { Question } from "./questions/question";
 import type { Setup } from "./setup";
 import type { Subject } from "./subject";
 
-export type Dialog = "client" | "partition" | "links" | "rules" | "rule" | "compare" | "experiments" | "failure" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
+export type Dialog = "client" | "partition" | "links" | "rules" | "rule" | "compare" | "experiments" | "failure" | "palette" | "help" | "why" | "repeat" | "share" | "class-code" | "class-roster" | "class-ask";
 
 /** A directed link. */
 export type Way = { readonly from: ServerName; readonly to: ServerName };
@@ -59,7 +59,7 @@ export type Intent =
       readonly server?: ServerName;
       readonly rule?: string;
       /** The part of Share to show. */
-      readonly tab?: "story" | "link" | "export";
+      readonly tab?: "story" | "link" | "embed" | "export";
       /** The seq of the event that names the rule. */
       readonly event?: number;
       readonly question?: Question;

@@ -39,8 +39,7 @@ export class Extras {
 
   /** Resolves once a menu, or the given dialog, can open. */
   async prepare(dialog?: Dialog): Promise<void> {
-    if (dialog && !customElements.get(`pg-${dialog}`))
-      await this.#need(["share", "embed"].includes(dialog) ? "share.js" : "panels.js");
+    if (dialog && !customElements.get(`pg-${dialog}`)) await this.#need(dialog === "share" ? "share.js" : "panels.js");
   }
 
   async hearClass(frame: unknown): Promise<void> {

@@ -4,7 +4,7 @@ import { keep, takeKept } from "../browser/upgrade";
 import { type Intent, intentEvent, raise, type SettingsTab } from "../commands/intent";
 import type { Wanted } from "../views/dialogs/dialog";
 
-/** A page of an older version can have these dialogs open. */
+/** A page of an older version can have these dialogs open, or Embed, which is a tab of Share now. */
 const formerDialogs: Readonly<Record<string, SettingsTab>> = {
   network: "timing",
   options: "timing",
@@ -31,6 +31,7 @@ export function keepDialog(): void {
     if (!isReady || document.documentElement.dataset["connection"] !== "open") return;
     clearInterval(waiting);
     const tab = formerDialogs[kept.dialog];
-    raise(document.body, tab ? { ...kept, kind: "settings", tab } : kept);
+    if (String(kept.dialog) === "embed") raise(document.body, { ...kept, dialog: "share", tab: "embed" });
+    else raise(document.body, tab ? { ...kept, kind: "settings", tab } : kept);
   }, 100);
 }

@@ -33,7 +33,7 @@ export function listen(): void {
 /** Opens what the page's URL asks for. */
 export function openLinked(): void {
   // An author has come from a story's page to edit or embed the story.
-  if (location.hash.startsWith("#story=")) raise(document.body, { kind: "dialog", dialog: location.hash.endsWith("&embed") ? "embed" : "share" });
+  if (location.hash.startsWith("#story=")) raise(document.body, { kind: "dialog", dialog: "share", ...(location.hash.endsWith("&embed") && { tab: "embed" }) });
   askLinkedQuestion();
   restoreLostRun();
 }

@@ -13,11 +13,8 @@ export class Presses {
     this.#status = status;
   }
 
-  /** css/site.css has the look. */
   acknowledge(control: Element | null): void {
-    document.querySelector("[data-waits-for-engine]")?.removeAttribute("data-waits-for-engine");
-    control?.setAttribute("data-waits-for-engine", "");
-    if (control) this.#status.pressed();
+    if (control instanceof HTMLElement) this.#status.pressed(control);
   }
 
   /** For the front page, which is only a picture of a session. Only its theme button works without one. */

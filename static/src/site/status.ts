@@ -1,4 +1,4 @@
-// The bar that shows the engine's download, or why the engine isn't running.
+// Shows the engine's download, in a bar and in the button that waits for it, or why the engine isn't running.
 
 export type Failure = "failed" | "unsupported" | "file" | "sandboxed";
 
@@ -9,7 +9,8 @@ export class Status {
   readonly #texts: DOMStringMap;
   readonly #bar = Object.assign(document.createElement("div"), { className: "site-status" });
   readonly #progress = document.createElement("progress");
-  #isPressed = false;
+  #pressed: HTMLElement | undefined;
+  #share = 0;
 
   constructor(texts: DOMStringMap) {
     this.#texts = texts;
@@ -17,20 +18,29 @@ export class Status {
 
   loading(): void {
     this.#progress.setAttribute("aria-label", this.#texts["loading"] ?? "");
-    this.#progress.removeAttribute("value");
-    this.#show("status", this.#texts[this.#isPressed ? "pressed" : "loading"] ?? "", this.#progress);
+    this.#show("status", this.#texts[this.#pressed ? "pressed" : "loading"] ?? "", this.#progress);
+    this.#share = 0;
+    this.progress(0);
   }
 
-  /** Says that a press will take effect, while the engine is loading. */
-  pressed(): void {
-    this.#isPressed = true;
+  /** Says that the latest press will take effect. css/site.css has the look. */
+  pressed(control: HTMLElement): void {
+    this.#pressed?.removeAttribute("data-waits-for-engine");
+    this.#pressed = control;
+    control.dataset["waitsForEngine"] = "";
+    this.#bar.dataset["pressed"] = "";
     if (this.#bar.contains(this.#progress)) this.#bar.firstChild?.replaceWith(span(this.#texts["pressed"]));
+    this.progress(0);
   }
 
   progress(share: number): void {
-    // Starting takes an unknown time after the download.
-    if (share < 1) this.#progress.value = share;
-    else this.#progress.removeAttribute("value");
+    if (!this.#bar.isConnected || !this.#bar.contains(this.#progress)) return;
+    // Starting takes a while after the download. A frame that waited for another's download reads it again from the start.
+    this.#share = Math.max(this.#share, Math.min(share, 0.99));
+    this.#progress.value = this.#share;
+    const percent = `${Math.floor(100 * this.#share)}%`;
+    this.#pressed?.style.setProperty("--loaded", percent);
+    this.#pressed?.setAttribute("data-waits-for-engine", `${this.#texts["busy"]} ${percent}`);
   }
 
   fail(why: Failure, tryAgain = (): void => location.reload()): void {
@@ -40,6 +50,7 @@ export class Status {
       hidden: why !== "failed",
       onclick: () => tryAgain(),
     });
+    this.#pressed?.setAttribute("data-waits-for-engine", "");
     this.#show("alert", this.#texts[why] ?? "", retry);
   }
 

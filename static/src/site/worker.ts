@@ -131,10 +131,14 @@ async function gunzip(url: string): Promise<Uint8Array> {
 /** Compiles the module while it downloads. */
 async function compile(url: string, bytes: number): Promise<WebAssembly.Module> {
   let received = 0;
+  // Frames that wait for this download show its progress too.
+  const others = new BroadcastChannel(url);
+  others.onmessage = ({ data }: MessageEvent<number>) => tell({ kind: "progress", share: data });
   const counter = new TransformStream<Uint8Array, Uint8Array>({
     transform: (chunk, next) => {
       received += chunk.length;
       tell({ kind: "progress", share: received / bytes });
+      others.postMessage(received / bytes);
       next.enqueue(chunk);
     },
   });

@@ -7,6 +7,7 @@ import type { SettingsWanted } from "../commands/intent";
 import type { Notice } from "../commands/sender";
 import type { Lesson } from "../lesson/lesson";
 import type { Scene } from "../lesson/scene";
+import type { Overwritten } from "../run/losses";
 import type { Outline } from "../run/outline";
 import type { Past } from "../run/past";
 import type { Room } from "../wire/class";
@@ -25,6 +26,8 @@ export type Model = Context & {
   readonly seq: number;
   /** The picture shows only what this server knows. */
   readonly viewpoint?: ServerName | undefined;
+  /** What the table marks in a poster, which has no events to find it in. */
+  readonly overwritten?: Overwritten | undefined;
   /** The table leaves out the reason. */
   readonly plain?: boolean | undefined;
   /** What a story hasn't introduced yet. Without vote counts, every server is labeled with its role. */

@@ -100,7 +100,7 @@ function clusterActions(now: Context): readonly Action[] {
     opens("compare", t("ui.compare")),
     { ...opens("repeat", t("ui.repeat")), verb: "repeat run 1000 times seeds" },
     opens("share", t("ui.share")),
-    opens("embed", t("ui.embed")),
+    { ...opens("share", t("ui.embed")), verb: "embed", intent: { kind: "dialog", dialog: "share", tab: "embed" } },
     ...runQuestions.map(({ label, question }) => asks(t(label), question)),
     ...state.operations.filter(({ returned }) => returned === undefined).flatMap((o) => asksFor(o, now)),
     ...memberActions(now),

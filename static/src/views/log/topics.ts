@@ -49,6 +49,7 @@ export function discussionOf(model: Model): Discussion {
     return write && copiesOf(write, false, state);
   };
   const lost = (): Overwritten | undefined => overwrittenSince(past, seq, state, shown - briefly);
+  if (model.overwritten) return { reason: model.overwritten, countsSides: false };
   if (model.plain) return { reason: undefined, countsSides: false };
   // A lesson's cards point at what they discuss.
   if (scene) return { reason: hidesCounts(scene) ? undefined : pending(), countsSides: false };

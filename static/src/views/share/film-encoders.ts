@@ -2,10 +2,12 @@
 
 import { applyPalette, GIFEncoder, type Palette, quantize } from "gifenc/dist/gifenc.esm.js";
 
-import type { Film, Frame } from "./film-frames";
+import { type Download, failureOf, saveBlob } from "../../browser/download";
+import { fetch } from "../../wire/fetch";
+import { type Film, type Frame, readFilm } from "./film-frames";
 
 /** Called with the fraction that is done. It throws to cancel. */
-export type Progress = (done: number) => void;
+type Progress = (done: number) => void;
 
 const webmType = "video/webm";
 
@@ -23,7 +25,7 @@ function penFor(width: number, height: number, options: object = {}): CanvasRend
 /** The palette index of pixels that are the same as in the frame before. Most are, which keeps the file small. */
 const unchanged = 255;
 
-export async function encodeGif(film: Film, progress: Progress): Promise<Blob> {
+async function encodeGif(film: Film, progress: Progress): Promise<Blob> {
   const { width, height, frames } = film;
   const pen = penFor(width, height, { willReadFrequently: true });
   const pixels = async (frame: Frame): Promise<Uint8ClampedArray> => {
@@ -69,7 +71,7 @@ const encoderQueue = 10;
 const maxHoldMs = 5000;
 
 /** MediaRecorder works in real time, so this takes as long as the film. */
-export async function encodeWebm(film: Film, progress: Progress): Promise<Blob> {
+async function encodeWebm(film: Film, progress: Progress): Promise<Blob> {
   const even = (size: number): number => size - (size % 2); // some players need that
   const pen = penFor(even(film.width), even(film.height));
   const images = await Promise.all(film.frames.map(film.image));
@@ -119,4 +121,21 @@ export async function encodeWebm(film: Film, progress: Progress): Promise<Blob> 
   }
   await stopped;
   return new Blob(chunks, { type: webmType });
+}
+
+export async function saveFilm(
+  url: string,
+  name: string,
+  format: "gif" | "webm",
+  progress: Progress,
+): Promise<Download> {
+  try {
+    const response = await fetch(url, { cache: "no-store" });
+    if (!response.ok) return failureOf(response);
+    const encode = format === "gif" ? encodeGif : encodeWebm;
+    saveBlob(await encode(readFilm(await response.text()), progress), name);
+    return "saved";
+  } catch {
+    return "failed";
+  }
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { moved, stepOf } from "./stretch";
-import { fileUrl, files, linkPath, momentOf, parseLink, pictureName, pictureUrl } from "./links";
+import { fileUrl, linkPath, momentOf, parseLink, pictureName, pictureUrl } from "./links";
 
 test("a link is read as the server gives it, and nothing else", () => {
   const whole = { url: "https://x.example/open#1.abc", at: 600000, version: 1, hash: "ab", viewUrl: "https://x.example/v/y" };
@@ -16,7 +16,7 @@ test("a link is read as the server gives it, and nothing else", () => {
 
 test("files and pictures stand beside the session's address", () => {
   const part = { from: 1_000, to: 300_000 };
-  assert.deepEqual(files.map((file) => fileUrl("/v/abc", file, part, false)).slice(0, 2), ["/v/abc/sequence.mmd?download=1&from=1000&to=300000", "/v/abc/shiviz.log?download=1&from=1000&to=300000"]);
+  assert.deepEqual((["sequence.mmd", "shiviz.log"] as const).map((file) => fileUrl("/v/abc", file, part, false)), ["/v/abc/sequence.mmd?download=1&from=1000&to=300000", "/v/abc/shiviz.log?download=1&from=1000&to=300000"]);
   assert.equal(fileUrl("/v/abc", "scenario", part, true), "/v/abc/scenario?download=1");
   assert.match(fileUrl("/v/abc", "shiviz.log", part, true), /&heartbeats=1$/);
   const picture = { picture: "stage", lang: "zh", theme: "dark" } as const;

@@ -1,7 +1,9 @@
 // What can be had of a run, and from where.
 
+import { address } from "../../wire/address";
 import { checked, number, record, text } from "../../wire/json";
 import type { Micros } from "../../wire/protocol";
+import { type Published, pageLanguage } from "../../wire/story";
 import type { Model } from "../model";
 import type { Stretch } from "./stretch";
 
@@ -32,10 +34,13 @@ export function linkPath(at: Micros | undefined): string {
   return at === undefined ? "link" : `link?at=${at}`;
 }
 
-/** The files in which a run can be had, by their names beside the session's address. */
-export const files = ["sequence.mmd", "shiviz.log", "porcupine.html", "scenario", "events"] as const;
+/** The URL of a story's file, once the story has a link. */
+export function storyUrl(path: string, link: Published | undefined, more: string): string | undefined {
+  return link?.story && address(`/api/story${path}?story=${link.story}&lang=${pageLanguage()}${more}`);
+}
 
-export type File = (typeof files)[number];
+/** The files in which a run can be had, by their names beside the session's address. */
+export type File = "sequence.mmd" | "shiviz.log" | "porcupine.html" | "scenario" | "events";
 
 /** fileUrl is where a file of the run is had: those that are drawn, of a part of it; the others are whole. */
 export function fileUrl(base: string, file: File, { from, to }: Stretch, heartbeats: boolean): string {
@@ -43,11 +48,10 @@ export function fileUrl(base: string, file: File, { from, to }: Stretch, heartbe
   return `${base}/${file}?download=1${whole ? "" : `&from=${from}&to=${to}${heartbeats ? "&heartbeats=1" : ""}`}`;
 }
 
-export const pictures = ["stage", "logs", "spacetime", "film"] as const;
 export const themes = ["light", "dark"] as const;
 
 export type Picture = {
-  readonly picture: (typeof pictures)[number];
+  readonly picture: "stage" | "logs" | "spacetime" | "film";
   readonly lang: "en" | "zh";
   readonly theme: (typeof themes)[number];
   readonly legend?: boolean;

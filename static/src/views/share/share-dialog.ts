@@ -5,40 +5,29 @@ import type { TemplateResult } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
-import { download } from "../../browser/download-url";
+import type { Download } from "../../browser/download";
+import { withPanels } from "../../browser/panels";
 import { save } from "../../browser/png";
 import { post } from "../../browser/post";
-import { address, here } from "../../wire/address";
+import { address, here, isExported } from "../../wire/address";
+import { fetch } from "../../wire/fetch";
 import type { Micros } from "../../wire/protocol";
-import type { Read } from "../../wire/request";
+import { type Read, sessionUrl } from "../../wire/request";
 import { type ChapterLink, chapterQuery, type Published, pageLanguage as language, presentFragment } from "../../wire/story";
-import type { Key } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
-import { withPanels } from "../../browser/panels";
 import type { Model } from "../model";
 import { place } from "../spacetime/marks";
-import { canOpen, fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
-import type { File, MomentLink } from "./links";
-import { PictureSection } from "./picture-section";
+import { DownloadTab, figureAction } from "./download-tab";
+import { EmbedTab } from "./embed-tab";
+import { type Action, frame, type Host, type Pane, radios, type Tab, tabs } from "./frame";
+import { canOpen, linkPath, type MomentLink, momentOf, parseLink, pictureUrl, storyUrl } from "./links";
+import { type FilePreview, filePreview, pagePreview, pageTheme } from "./preview";
+import { reachWarning } from "./reach";
 import { reachNote } from "./reach-note";
 import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft, usefulSwitches } from "./shared-story";
-import { StepSection } from "./step-section";
 import { type Editor, storySection, titleField } from "./story-section";
-import { StretchLine } from "./stretch";
-import type { Stretch } from "./stretch";
-import { type Tab, tabs } from "./tabs";
-import { fetch } from "../../wire/fetch";
-import { sessionUrl } from "../../wire/request";
-
-/** What each file is called, and what it is for. */
-const fileTexts: Readonly<Record<File, readonly [Key, Key]>> = {
-  events: ["ui.share.file.events", "ui.share.file.events.use"],
-  scenario: ["ui.share.file.scenario", "ui.share.file.scenario.use"],
-  "sequence.mmd": ["ui.share.file.mermaid", "ui.share.file.mermaid.use"],
-  "shiviz.log": ["ui.share.file.shiviz", "ui.share.file.shiviz.use"],
-  "porcupine.html": ["ui.share.file.porcupine", "ui.share.file.porcupine.use"],
-};
+import { stayOnClose } from "./way-back";
 
 /** The story's link and preview follow once the author has stopped typing for this long. */
 const typingMs = 600;
@@ -47,19 +36,19 @@ export class ShareDialog extends Dialog {
   protected override readonly called = "ui.share";
   #read: Read = async () => undefined;
   #link: MomentLink | "asking" | "failed" = "asking";
+  /** Embeds and files keep the full links, which need no server. */
+  #short: { story?: string | undefined; moment?: string | undefined } = {};
   /** The moment that is shared, as long as the dialog is open. */
   #at: Micros | undefined;
-  readonly #pictures = new PictureSection();
-  readonly #step = new StepSection();
-  /** The part of the run that diagrams show; undefined: all of it. */
-  #part: Stretch | undefined;
-  #heartbeats = false;
-  readonly #line = new StretchLine();
-  /** How often a link was asked for: only the answer to the last one counts. */
-  #asked = 0;
+  readonly #embed = new EmbedTab();
+  readonly #downloads = new DownloadTab();
+  #preview: FilePreview | undefined;
+  /** How often the dialog was opened: only the answers for the last time count. */
+  #opened = 0;
   /** What was done last, in words. */
   #done = "";
   #tab: Tab = "story";
+  #cluster: "moment" | "live" = "moment";
   #hasRun = false;
   /** Whether the chapter editor is open. */
   #isEditing = false;
@@ -72,14 +61,12 @@ export class ShareDialog extends Dialog {
 
   protected override prepare({ tab }: Wanted, read: Read): void {
     this.#tab = tab ?? "story";
-    // A story's Edit button leads here. Someone who returns from Embed finds the editor as they left it.
-    if (tab === undefined) this.#isEditing = location.hash.startsWith("#story=");
-    this.#read = read;
-    this.#done = "";
+    // A story's Edit button leads here.
+    this.#isEditing = tab === undefined && location.hash.startsWith("#story=");
+    [this.#read, this.#done, this.#short, this.#preview] = [read, "", {}, undefined];
     this.#at = momentOf(this.model);
-    this.#part = undefined;
-    this.#step.reset();
-    this.#pictures.reset({ lang: language(), theme: dark() ? "dark" : "light" });
+    this.#embed.reset();
+    this.#downloads.reset();
     void this.#ask();
     void this.#loadStory();
   }
@@ -94,16 +81,16 @@ export class ShareDialog extends Dialog {
     this.again();
   }
 
-  #publish(delay: number, short = false): void {
+  #publish(delay: number): void {
     clearTimeout(this.#publishing);
     this.#story = this.#captioned = undefined;
-    if (draft.isEmpty || (this.model?.lesson && this.#tab !== "export" && !this.#isEditing)) {
+    if (draft.isEmpty || (this.model?.lesson && this.#tab === "story" && !this.#isEditing)) {
       this.#publishing = undefined;
       this.#story = {};
       return this.again();
     }
     const timer = setTimeout(async () => {
-      const story = this.model ? await published(this.model.words, short) : {};
+      const story = this.model ? await published(this.model.words) : {};
       const captioned = this.#tab === "export" ? await publishedWithCaptions() : undefined;
       if (timer !== this.#publishing) return;
       const { side = draft.first, until } = draft.lastEdited ?? {};
@@ -122,9 +109,51 @@ export class ShareDialog extends Dialog {
     this.again();
   }
 
-  /** What is shared, its picture and its link. Each URL gets a new frame, because navigating a frame would add to the browser's history. */
-  #overview(model: Model, origin: string): TemplateResult {
-    const { lesson, words } = model;
+  protected override content(model: Model): TemplateResult {
+    const host = this.#host(model);
+    // The operator may have given the server a public URL, which its links then have.
+    const { origin } = new URL(host.link?.url || host.link?.viewUrl || location.origin);
+    const panes = {
+      story: () => this.#storyPane(host, origin),
+      link: () => this.#clusterPane(host, origin),
+      embed: () => this.#embed.pane(host),
+      export: () => this.#downloads.pane(host, this.#captioned),
+    };
+    return html`${tabs(this.#tab, model, (tab) => this.#choose(tab))}${keyed(this.#tab, frame(panes[this.#tab](), this.#done))}`;
+  }
+
+  #host(model: Model): Host {
+    const { t } = model.words;
+    const [story, link] = [this.#story, typeof this.#link === "string" ? undefined : this.#link];
+    const failure = html`<p role="alert">${t("ui.share.story.failed")} <span lang="en">${story?.detail}</span></p>`;
+    this.#preview ??= filePreview(model.words, () => this.again());
+    return {
+      model,
+      read: this.#read,
+      at: this.#at ?? Math.floor(model.shown),
+      link: link && { ...link, url: link.url ?? this.#short.moment ?? "" },
+      story: this.#link === "asking" ? undefined : story,
+      noStory: story === undefined || story.story ? undefined : this.#hasRun && draft.isEmpty ? html`<p>${t("ui.share.story.empty")}</p>` : failure,
+      preview: this.#preview,
+      // A select ignores its options' attributes once the user has picked one, so other options get a new select.
+      pick: (...field) => keyed(field[2].join(), this.pick(...field)),
+      copy: (name, label) => ({ label, copies: name, press: () => void this.#copy(name) }),
+      report: (result) => this.#report(result),
+      say: (status) => this.#say(status),
+    };
+  }
+
+  #choose(tab: Tab): void {
+    if (tab === "story" || tab === "link") stayOnClose();
+    [this.#tab, this.#done] = [tab, ""];
+    if (this.#hasRun) this.#publish(0);
+    this.#prepareEmbed();
+    this.again();
+  }
+
+  #storyPane(host: Host, origin: string): Pane {
+    const { model, story } = host;
+    const { lesson, words, room } = model;
     const { t } = words;
     const editor = this.#editing(model);
     const hasStory = this.#hasRun && !draft.isEmpty;
@@ -132,48 +161,76 @@ export class ShareDialog extends Dialog {
       this.#isEditing = !this.#isEditing;
       this.#previewed = undefined;
       this.#publish(0);
-      if (this.#isEditing) this.querySelector(".chapters li")?.scrollIntoView({ block: "nearest" });
+      if (this.#isEditing) this.querySelector("[data-act=edit]")?.scrollIntoView({ block: "start" });
     };
-    let fields: TemplateResult;
-    let src: string | undefined;
-    if (lesson && !this.#isEditing) {
-      src = address(`/embed/${lesson.name}?${look()}`);
-      fields = html`${reachNote(origin, words, "site")}
-        ${this.#address("lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`), t)}
-        <p class="hint">${t("ui.share.lesson.use")}</p>`;
-    } else if (this.#hasRun && draft.isEmpty) {
-      fields = html`${reachNote(origin, words, "site")}<p>${t("ui.share.story.empty")}</p>${this.#moment(model)}`;
-    } else {
-      src = this.#previewed;
-      fields = html`${hasStory ? titleField(editor) : nothing}
-        ${reachNote(origin, words, this.#figureFile(t, "primary"))}
-        ${this.#address("story", t("ui.share.story.link"), this.#story?.url ?? "", t)}
-        <p class="hint">${t("ui.share.story.use")}</p>
-        ${this.#storyProblem(t)}`;
-    }
     const label = lesson ? t("ui.share.story.ofLesson") : t("ui.share.story.edit", { n: draft.rows(draft.first).length });
-    return html`
-      <div class="embedding">
-        <div class="overview">
-          ${fields}
-          ${hasStory ? html`<button class="chip small" type="button" data-act="edit" aria-expanded=${this.#isEditing} @click=${toggle}>${label}</button>` : nothing}
-          ${hasStory && this.#isEditing ? [storySection(editor), this.#storyTools(model)] : nothing}
-        </div>
-        ${src ? keyed(src, html`<iframe class="preview" src=${src} title=${t("ui.embed.preview")} height="560"></iframe>`) : this.#story === undefined ? html`<div class="preview"></div>` : nothing}
-      </div>
+    const edit = hasStory ? html`<button class="chip" type="button" data-act="edit" aria-expanded=${this.#isEditing} @click=${toggle}>${label}</button>` : nothing;
+    const open = html`<a class="chip" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>`;
+    const canPresent = room?.role === "teacher" || here().startsWith("/s/");
+    const isLesson = lesson !== undefined && !this.#isEditing;
+    if (!isLesson && this.#hasRun && draft.isEmpty) {
+      const cluster = this.#clusterPane(host, origin);
+      return { ...cluster, choices: html`${host.noStory}${cluster.choices}<p class="row">${open}</p>` };
+    }
+    const { field, actions } = isLesson
+      ? this.#address(host, "lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`))
+      : this.#address(host, "story", t("ui.share.story.link"), story?.url && (this.#short.story ?? story.url), () => this.#shortenStory(model));
+    const choices = html`
+      ${isLesson || !hasStory ? nothing : titleField(editor)}
+      ${field}
+      <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
+      ${reachNote(origin, words, isLesson ? "site" : "file")}
+      ${isLesson ? nothing : html`${host.noStory}<p class="row">
+        ${canPresent ? html`<button class="chip needs-server" type="button" ?disabled=${!story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
+        ${open}
+      </p>`}
+      ${edit}
+      ${hasStory && this.#isEditing ? storySection(editor) : nothing}
     `;
+    const preview = pagePreview(isLesson ? address(`/embed/${lesson.name}?${look()}`) : this.#previewed, words);
+    return { choices, preview, actions: isLesson || !reachWarning(origin) ? actions : [figureAction(host), ...actions] };
   }
 
-  #storyTools(model: Model): TemplateResult {
-    const { t } = model.words;
-    return html`
-      <p class="row">
-        <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
-        ${this.#storyFile("", t("ui.share.story.download"), t)}
-        <a class="chip small" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>
-        ${model.room?.role === "teacher" || here().startsWith("/s/") ? html`<button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
-      </p>
+  #clusterPane(host: Host, origin: string): Pane {
+    const { model, link, at } = host;
+    const { words, status } = model;
+    const { t } = words;
+    const choose = (one: "moment" | "live"): void => {
+      this.#cluster = one;
+      this.#say("");
+    };
+    const choice = link?.viewUrl && radios(t("ui.share.link"), { moment: t("ui.share.thisMoment"), live: t("ui.share.live") }, this.#cluster, choose);
+    if (link?.viewUrl && this.#cluster === "live") {
+      const { field, actions } = this.#address(host, "live", t("ui.share.live.link"), link.viewUrl);
+      const choices = html`${choice}${field}<p class="hint">${t("ui.share.live.use")}</p>${reachNote(origin, words, undefined)}`;
+      return { choices, preview: pagePreview(address(`/embed/v/${link.viewUrl.split("/").at(-1)}?${look()}`), words), actions };
+    }
+    const shorten = (): Promise<void> => this.#shortenMoment();
+    const { field, actions } = this.#address(host, "moment", t("ui.share.moment"), canOpen(link, model) ? this.#short.moment ?? link?.url : undefined, shorten);
+    if (!canOpen(link, model)) {
+      const state = this.#link === "asking" ? "ui.share.asking" : link ? "ui.share.tooManyEvents" : status === "open" ? "ui.share.failed" : "ui.whyNot.lost";
+      return { choices: html`${choice}<p role="status">${t(state)}</p>`, preview: nothing, actions };
+    }
+    const preview = host.preview(pictureUrl(sessionUrl(model.stream), { picture: "stage", lang: language(), theme: pageTheme(), legend: false }, at, { from: 0, to: at }));
+    if (!link?.url) return { choices: html`${choice}<p>${t("ui.share.long", { at })}</p>`, preview, actions: isExported() ? actions : [{ label: t("ui.share.shorten"), press: shorten }] };
+    return { choices: html`${choice}${field}<p class="hint">${t("ui.share.holds", { at })}</p>${reachNote(origin, words, "site")}`, preview, actions };
+  }
+
+  /** A link's field, and the buttons that give it away. */
+  #address({ model, copy }: Host, name: string, label: string, link = "", shorten?: () => Promise<void>): { field: TemplateResult; actions: readonly Action[] } {
+    const { panels = [], lesson, words: { t } } = model;
+    const url = link === "" || panels.length === 0 || lesson !== undefined || name === "story" ? link : withPanels(link, panels);
+    const isShort = /(\/m\/|story=)[a-z2-7]{16}$/.test(link);
+    const field = html`
+      <div class="fields address">
+        <label><span>${label}</span><input name=${name} readonly .value=${url} @focus=${({ target }: FocusEvent) => (target as HTMLInputElement).select()} /></label>
+        ${shorten && !isShort ? html`<button class="chip needs-server" type="button" data-act="shorten" ?disabled=${!url} @click=${shorten}>${t("ui.share.shorten")}</button>` : nothing}
+      </div>
     `;
+    // Someone who cancels the device's own dialog has lost nothing.
+    const send = { label: t("ui.share.send"), press: () => void navigator.share({ url }).catch(() => undefined) };
+    const actions = [copy(name, t("ui.share.stop.link")), ...(canSend() ? [send] : [])];
+    return { field, actions: url ? actions : actions.map((one) => ({ ...one, press: undefined })) };
   }
 
   /** The class gets a short link, because every student receives it with each of the teacher's moves. */
@@ -206,6 +263,7 @@ export class ShareDialog extends Dialog {
       hasFlipped: hasFlipped(),
       changed: () => {
         saveDraft();
+        this.#short.story = undefined;
         this.#publish(typingMs);
       },
       previewed: () => {
@@ -213,218 +271,79 @@ export class ShareDialog extends Dialog {
         return shown && { at: Number(shown["at"]), isFlipped: "flipped" in shown };
       },
       unpublished: url === undefined ? t("ui.share.asking") : undefined,
-      copyLink: (chapter) => url && void this.#copyChapter(`${url}#${chapterQuery(chapter)}`, t),
-      saveImage: (chapter) => url && void this.#saveChapter(chapter, t),
+      copyLink: (chapter) => url && void this.#copy("story", `${this.#short.story ?? url}#${chapterQuery(chapter)}`),
+      saveImage: (chapter) => url && void this.#saveChapter(chapter),
     };
   }
 
-  /** If the clipboard is unavailable, the story's field holds the link for the author to copy. */
-  async #copyChapter(url: string, t: Model["words"]["t"]): Promise<void> {
-    const field = this.querySelector<HTMLInputElement>("input[name=story]");
-    if (field === null) return;
-    const whole = field.value;
-    field.value = url;
-    const isCopied = await copy(url, field);
-    if (isCopied) field.value = whole;
-    this.#done = t(isCopied ? "ui.share.copied" : "ui.share.selected");
-    this.again();
-  }
-
-  async #saveChapter(chapter: ChapterLink, t: Model["words"]["t"]): Promise<void> {
+  async #saveChapter(chapter: ChapterLink): Promise<void> {
     const name = `raft-chapter-${chapter.index + 1}${chapter.isFlipped ? "-flipped" : ""}.png`;
-    const result = await save(`${this.#storyUrl("/chapter.svg")}&${chapterQuery(chapter)}&theme=${dark() ? "dark" : "light"}`, name);
-    this.#done = result === "saved" ? "" : t(result === "overBudget" ? "ui.share.overBudget" : "ui.share.notDownloaded");
-    this.again();
-  }
-
-  #storyUrl(path: string, link = this.#story): string | undefined {
-    return link?.story && address(`/api/story${path}?story=${link.story}&lang=${language()}`);
-  }
-
-  #figureFile(t: Model["words"]["t"], style = ""): TemplateResult {
-    return this.#storyFile("/figure.html", t("ui.share.figure.download"), t, this.#story?.figure, style);
-  }
-
-  #storyFile(path: string, label: string, t: Model["words"]["t"], name = "", style = ""): TemplateResult {
-    const url = this.#storyUrl(path);
-    if (url === undefined) return html`<button class="chip small ${style}" type="button" disabled>${label}</button>`;
-    return html`<a class="chip small ${style}" href="${url}&download=1" download=${name} @click=${(e: MouseEvent) => void this.#download(e, t)}>${label}</a>`;
-  }
-
-  #storyProblem(t: Model["words"]["t"]): TemplateResult | typeof nothing {
-    if (this.#story === undefined || this.#story.story !== undefined) return nothing;
-    return html`<p role="alert">${t("ui.share.story.failed")} <span lang="en">${this.#story.detail}</span></p>`;
-  }
-
-  protected override content(model: Model): TemplateResult {
-    const { t } = model.words;
-    // The operator may have given the server a public URL, which its links then have.
-    const url = (typeof this.#link === "string" ? undefined : (this.#link.url ?? this.#link.viewUrl)) ?? location.origin;
-    return html`
-      ${tabs(this.#tab, model, (tab) => this.#choose(tab))}
-      ${this.#tab === "link" ? reachNote(url, model.words, model.lesson || draft.isEmpty ? "site" : this.#figureFile(t)) : nothing}
-      ${this.#tab === "story" ? this.#overview(model, new URL(url).origin) : this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
-      <p class="done" role="status">${this.#done}</p>
-    `;
-  }
-
-  #choose(tab: Tab): void {
-    if (tab === "embed") {
-      this.close();
-      this.raise({ kind: "dialog", dialog: "embed" });
-      return;
-    }
-    this.#tab = tab;
-    this.#done = "";
-    if (tab !== "link" && this.#hasRun) this.#publish(0);
-    this.again();
-  }
-
-  #exports(model: Model): TemplateResult {
-    const { t } = model.words;
-    const length = this.#length(model);
-    const part = this.#stretch(model);
-    const film = this.#captioned && this.#storyUrl("/film.svg", this.#captioned);
-    return html`
-      <section>
-        <h3>${t("ui.share.figure")}</h3>
-        <p class="hint">${t("ui.share.figure.use")}</p>
-        ${this.#hasRun && draft.isEmpty ? html`<p>${t("ui.share.story.empty")}</p>` : html`<p class="row">${this.#figureFile(t)}</p>${this.#storyProblem(t)}`}
-      </section>
-      <section>
-        <h3>${t("ui.share.part")}</h3>
-        <p class="hint">${t("ui.share.part.use")}</p>
-        ${this.#line.view(model, length, part, (chosen) => {
-          this.#part = chosen;
-          this.again();
-        })}
-      </section>
-      ${this.#pictures.view({
-        t,
-        url: (picture) => (picture.picture === "film" ? film && film + filmQuery(picture) : pictureUrl(sessionUrl(this.model?.stream), picture, length, part)),
-        pick: (...field) => this.pick(...field),
-        download: (click) => void this.#download(click, t),
-        redraw: () => this.again(),
-      })}
-      ${this.#step.view({
-        words: model.words,
-        base: sessionUrl(this.model?.stream),
-        lang: language(),
-        range: part,
-        read: this.#read,
-        download: (click) => void this.#download(click, t),
-        redraw: () => this.again(),
-      })}
-      <section>
-        <h3>${t("ui.share.files")}</h3>
-        <ul class="files">
-          ${files.map((file) => html`<li><a href=${fileUrl(sessionUrl(this.model?.stream), file, part, this.#heartbeats)} download @click=${(e: MouseEvent) => void this.#download(e, t)}>${t(fileTexts[file][0])}</a> <span class="hint">${t(fileTexts[file][1])}</span></li>`)}
-        </ul>
-        <label><input type="checkbox" name="heartbeats" .checked=${this.#heartbeats} @change=${() => {
-          this.#heartbeats = !this.#heartbeats;
-          this.again();
-        }} /> ${t("ui.share.heartbeats")}</label>
-      </section>
-    `;
+    this.#report(await save(storyUrl("/chapter.svg", this.#story, `&${chapterQuery(chapter)}&theme=${pageTheme()}`) ?? "", name));
   }
 
   protected override drawn(): void {
-    this.dataset["tab"] = this.#tab;
     place(this);
-  }
-
-  /** How long the run is that is shared: up to its moment. */
-  #length({ shown }: Model): Micros {
-    return this.#at ?? Math.floor(shown);
-  }
-
-  /** At first it is all of the run: without heartbeats its elections are in sight. */
-  #stretch(model: Model): Stretch {
-    return this.#part ?? { from: 0, to: this.#length(model) };
-  }
-
-  #moment({ words: { t }, status }: Model): TemplateResult {
-    const link = this.#link;
-    const state = link === "asking" ? t("ui.share.asking") : link === "failed" ? t(status === "open" ? "ui.share.failed" : "ui.whyNot.lost") : t("ui.share.tooManyEvents");
-    return html`
-      <section>
-        <h3>${t("ui.share.moment")}</h3>
-        ${typeof link === "string" || !canOpen(link, this.model)
-          ? html`<p role="status">${state}</p>`
-          : html`
-              <p class="hint">${t(link.url === undefined ? "ui.share.long" : "ui.share.holds", { at: link.at })}</p>
-              ${link.url === undefined ? nothing : this.#address("moment", t("ui.share.moment"), link.url, t)}
-              ${link.url?.includes("/m/") === true ? nothing : html`<p class="row needs-server"><button class="chip small" type="button" data-act="shorten" @click=${() => void this.#shorten(t)}>${t("ui.share.shorten")}</button></p>`}
-            `}
-      </section>
-    `;
-  }
-
-  #live({ words: { t } }: Model): TemplateResult | typeof nothing {
-    if (typeof this.#link === "string" || this.#link.viewUrl === undefined) return nothing;
-    return html`
-      <section>
-        <h3>${t("ui.share.live")}</h3>
-        <p class="hint">${t("ui.share.live.use")}</p>
-        ${this.#address("live", t("ui.share.live"), this.#link.viewUrl, t)}
-      </section>
-    `;
-  }
-
-  #address(name: string, label: string, link: string, t: Model["words"]["t"]): TemplateResult {
-    const { panels = [], lesson } = this.model ?? {};
-    const url = panels.length === 0 || lesson !== undefined || name === "story" ? link : withPanels(link, panels);
-    return html`
-      <p class="address">
-        <input name=${name} readonly aria-label=${label} .value=${url} @focus=${(event: FocusEvent) => event.target instanceof HTMLInputElement && event.target.select()} />
-        <button class="chip small" type="button" data-copy=${name} ?disabled=${link === ""} @click=${() => void this.#copy(name, url, t)}>${t("ui.share.copy")}</button>
-        ${canSend() ? html`<button class="chip small" type="button" data-send=${name} ?disabled=${link === ""} aria-label=${`${t("ui.share.send")}: ${label}`} @click=${() => void this.#send(url)}>${t("ui.share.send")}</button>` : nothing}
-      </p>
-    `;
+    for (const field of this.querySelectorAll<HTMLTextAreaElement>("[name=caption]"))
+      while (field.scrollHeight > field.clientHeight && field.rows < 12) field.rows++;
   }
 
   async #ask(): Promise<void> {
-    const asked = ++this.#asked;
+    const opened = ++this.#opened;
     this.#link = "asking";
     const link = parseLink(await this.#read(linkPath(this.#at)));
-    if (asked !== this.#asked) return; // the dialog was opened again since, perhaps at another moment
+    if (opened !== this.#opened) return; // perhaps at another moment
     this.#link = link ?? "failed";
     this.#at = link?.at ?? this.#at;
+    this.#prepareEmbed();
     this.again();
-    if (this.#tab === "link") this.querySelector<HTMLElement>("[data-copy], [data-act=shorten]")?.focus();
   }
 
-  async #shorten(t: Model["words"]["t"]): Promise<void> {
-    const asked = ++this.#asked;
+  /** The server stores a moment that is too long for an embed's URL. */
+  #prepareEmbed(): void {
+    const isLong = typeof this.#link !== "string" && this.#link.url === undefined && canOpen(this.#link, this.model);
+    if (this.#tab === "embed" && isLong && !this.#short.moment && !isExported()) void this.#shortenMoment();
+  }
+
+  async #shortenMoment(): Promise<void> {
+    const short = this.#short;
     const answer = await fetch(`${sessionUrl(this.model?.stream)}/${linkPath(this.#at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
-    if (asked !== this.#asked) return;
-    const link = parseLink(answer);
-    if (link === undefined) this.#done = t("ui.share.failed");
-    else this.#link = link;
-    this.again();
-    this.querySelector<HTMLElement>("[data-copy=moment]")?.focus();
+    short.moment = parseLink(answer)?.url;
+    this.#shortened("moment");
   }
 
-  async #copy(name: string, url: string, t: Model["words"]["t"]): Promise<void> {
-    const field = this.querySelector<HTMLInputElement>(`input[name=${name}]`);
-    this.#done = t((await copy(url, field)) ? "ui.share.copied" : "ui.share.selected");
-    this.again();
+  async #shortenStory({ words }: Model): Promise<void> {
+    const story = this.#story;
+    const { url } = await published(words, true);
+    if (story !== this.#story) return;
+    this.#short.story = url;
+    this.#shortened("story");
   }
 
-  /** send gives a link to the device's own ways of sharing. Whoever changes their mind there has lost nothing. */
-  async #send(url: string): Promise<void> {
-    await navigator.share({ url }).catch(() => undefined);
+  #shortened(name: "story" | "moment"): void {
+    this.#done = this.#short[name] ? "" : (this.model?.words.t("ui.share.failed") ?? "");
+    this.again();
+    this.querySelector<HTMLElement>(`[data-copy=${name}]`)?.focus();
   }
 
-  /** Follows a download link by script, so that the dialog can explain a refusal. */
-  async #download(click: MouseEvent, t: Model["words"]["t"]): Promise<void> {
-    const link = click.currentTarget;
-    if (!(link instanceof HTMLAnchorElement)) return;
-    click.preventDefault();
-    const result = await download(link.href, link.download);
-    this.#done = result === "saved" ? "" : t(result === "overBudget" ? "ui.share.overBudget" : "ui.share.notDownloaded");
+  /** If the clipboard is unavailable, the field holds the text for the author to copy. */
+  async #copy(name: string, text?: string): Promise<void> {
+    const field = this.querySelector<HTMLInputElement>(`[name=${name}]`);
+    if (field === null) return;
+    const whole = field.value;
+    field.value = text ?? whole;
+    const isCopied = await copy(field.value, field);
+    if (isCopied) field.value = whole;
+    this.#say(this.model?.words.t(isCopied ? "ui.share.copied" : "ui.share.selected") ?? "");
+  }
+
+  #report(result: Download): void {
+    const failure = this.model?.words.t(result === "overBudget" ? "ui.share.overBudget" : "ui.share.notDownloaded");
+    this.#say(result === "saved" ? "" : (failure ?? ""));
+  }
+
+  #say(status: string): void {
+    this.#done = status;
     this.again();
-    if (result !== "saved") requestAnimationFrame(() => this.querySelector(".done:not(section *)")?.scrollIntoView({ block: "nearest" }));
   }
 }
 
@@ -435,10 +354,5 @@ function canSend(): boolean {
 
 /** A preview looks like the page. */
 function look(): string {
-  return `lang=${language()}&theme=${dark() ? "dark" : "light"}`;
-}
-
-function dark(): boolean {
-  const { theme } = document.documentElement.dataset;
-  return theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
+  return `lang=${language()}&theme=${pageTheme()}`;
 }

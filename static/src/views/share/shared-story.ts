@@ -140,8 +140,9 @@ export async function published(words: Translator, short = false): Promise<Publi
   if (refusal) return refusal;
   const file = JSON.stringify(draft.file());
   const before = latest?.file === file ? latest.answer : undefined;
-  if (short || latest?.file !== file) latest = { file, answer: publish(file, short) };
-  const answer = await latest.answer;
+  const asked = (short ? undefined : before) ?? publish(file, short);
+  if (!short) latest = { file, answer: asked };
+  const answer = await asked;
   // The author may have gone on editing while the server answered.
   const isCurrent = file === JSON.stringify(draft.file());
   // A short link can expire, so the Teach page keeps the full one.

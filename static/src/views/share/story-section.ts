@@ -41,9 +41,9 @@ export function titleField({ draft: { choices }, model, changed }: Editor): Temp
     changed();
   };
   return html`
-    <label><span>${t("ui.share.title")}</span>
+    <div class="fields"><label><span>${t("ui.share.title")}</span>
       <input name="title" .value=${live(typedText(choices.title, lang))} @input=${retitle} />
-    </label>
+    </label></div>
     ${lengthError(typedText(choices.title, lang), limits.title, t)}
   `;
 }
@@ -133,18 +133,18 @@ function switchFields({ draft, switches, model: { sections, state, words } }: Ed
   };
   const name = [...rules, ...settings].find(([value]) => value === chosen)?.[1];
   return html`
-    <label><span>${t("ui.share.switch")}</span>
+    <div class="fields"><label><span>${t("ui.share.switch")}</span>
       <select name="switch" @input=${choose}>
         ${options([["", t("ui.share.switch.none")]], chosen)}
         ${state.algorithm ? nothing : group(t("ui.share.switch.settings"), settings)}
         ${group(t("ui.share.switch.rules"), rules)}
       </select>
-    </label>
+    </label></div>
     ${
       change &&
-      html`<label><span>${t("ui.share.switch.label")}</span>
+      html`<div class="fields"><label><span>${t("ui.share.switch.label")}</span>
         <input name="label" .value=${live(typedText(change.label, lang, name))} @input=${relabel} />
-      </label>
+      </label></div>
       ${lengthError(typedText(change.label, lang), limits.title, t)}`
     }
   `;
@@ -185,7 +185,7 @@ function chapters(
           ${options(pictures, show)}
         </select>
         ${rows.length > 1 ? bare(closeIcon, t("ui.share.stop.remove", number), remove) : nothing}
-        <textarea name="caption" rows="3" aria-label=${t("ui.share.caption", number)}
+        <textarea name="caption" rows="2" aria-label=${t("ui.share.caption", number)}
           placeholder=${side.cardText(row)} .value=${live(typedText(caption, lang, side.cardText(row)))}
           @input=${(event: Event) => edit(until, { caption: retyped(caption, typedIn(event), lang) })}></textarea>
         ${lengthError(typedText(caption, lang), limits.caption, t)}

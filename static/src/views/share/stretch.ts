@@ -34,6 +34,6 @@ export class StretchLine {
         @input=${({ target }: Event) => target instanceof HTMLInputElement && change(moved(stretch, name, target.valueAsNumber, length))} />
       <output>${ms(stretch[name])}</output>
     `;
-    return html`<div class="stretch">${end("from")} ${this.#marks.on(past, (at) => at / last)} ${end("to")}</div>`;
+    return html`<div class="stretch"><b>${t("ui.share.part")}</b>${end("from")} ${this.#marks.on(past, (at) => at / last)} ${end("to")}</div>`;
   }
 }
