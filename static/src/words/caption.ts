@@ -8,7 +8,8 @@ import type { Micros } from "../wire/protocol";
 import { limits } from "../wire/story";
 import type { Translator } from "./i18n";
 import { narrate } from "./narration";
-import { storyteller, type ToldLine, type ToldStory } from "./story";
+import { settingName } from "./setting-name";
+import { settingValue, storyteller, type ToldLine, type ToldStory } from "./story";
 
 /** The action is true from the start of the chapter, and the rest at its end. Each part may be empty. */
 export type Caption = { readonly action: string; readonly headline: string; readonly detail: string };
@@ -90,21 +91,19 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
 /** The card says "you", but the reader didn't do it. */
 function sentencesOf(deed: Line, past: Past, from: Micros, words: Translator): readonly string[] {
   const { kind, event, servers = [], times = 1 } = deed;
+  const { t } = words;
   if (kind === "settings" || kind === "settingsOf") {
-    // The card's line, with this text in place of its own.
-    const reworded = (key: string): string => (key === `ui.story.${kind}` ? `ui.chapters.${kind}` : key);
-    const voice: Translator = { ...words, first: (keys, args) => words.first(keys.map(reworded), args) };
-    const { facts, lines } = storyteller(voice, true)(past, event.seq, past.stateAt(event.at));
-    return [lines[facts.lines.findIndex((line) => line.event === event)]?.text ?? ""];
+    const changes = deed.changes?.map((one) => settingName(one[0], words) + t("ui.colon") + settingValue(one, words));
+    return [t(`ui.chapters.${kind}`, { servers, changes: changes?.join(t("ui.ring.comma")) })];
   }
-  if (kind === "drop" && times > 1) return [words.t("ui.chapters.dropped", { times, servers })];
+  if (kind === "drop" && times > 1) return [t("ui.chapters.dropped", { times, servers })];
   if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
-    return [words.t("ui.chapters.timedOut", { servers })];
+    return [t("ui.chapters.timedOut", { servers })];
   if (event.kind === "crashed") {
     // The card's line also lists the crashes of the previous chapter.
     const before = past.stateAt(Math.max(past.first, from - 1));
     const others = servers.filter((one) => one !== event.server && serverOf(before, one)?.status !== "crashed");
-    return [...others, event.server].sort().map((server) => words.t("ui.chapters.crashed", { server }));
+    return [...others, event.server].sort().map((server) => t("ui.chapters.crashed", { server }));
   }
   // A request's line is about its message, which follows the invocation.
   return [narrate(event.kind === "sent" ? (past.event(event.seq - 1) ?? event) : event, words)?.text ?? ""];
