@@ -65,11 +65,12 @@ test("a leader sends entries until they are answered: in plain words each says i
   assert.equal(says(sent(2), { messages: [sent(2)], servers: [server("S1"), received] }), "");
 });
 
-test("a leader says that it won only until its first entry is committed", () => {
-  const entries = [{ index: 1, term: 1, type: "noop" }, { index: 2, term: 1, type: "write", data: { key: "x", value: "1" } }] as const;
-  const says = (leaderCommit: number): string | undefined =>
-    spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 1, entries, leaderCommit }, { state: state(), words: translator(en, "en") });
-  assert.deepEqual([0, 1].map(says), ["I won", "x=1"]);
+test("a leader says that it won only until its first entry is committed, and several entries are named as a range", () => {
+  const all = [{ index: 1, term: 1, type: "noop" }, { index: 2, term: 1, type: "write", data: { key: "x", value: "1" } }] as const;
+  const says = (entries: readonly (typeof all)[number][], leaderCommit: number, hidden: readonly Part[] = []): string =>
+    spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 1, entries, leaderCommit }, { state: state(), words: translator(en, "en"), hidden });
+  assert.deepEqual([says([all[0]], 0), says([all[0]], 1), says([all[1]], 1)], ["I won", "no-op", "x=1"]);
+  assert.deepEqual([says(all, 0), says(all, 1), says(all, 1, ["noops"])], ["entries 1–2", "entries 1–2", "x=1"]);
 });
 
 const noop = (index: number, term: number) => ({ index, term, type: "noop" }) as const;

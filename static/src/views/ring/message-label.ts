@@ -14,7 +14,7 @@ import { family, type Glyph, glyphOf, kindOf } from "../shared/glyph";
 import type { Stack } from "./message-stacks";
 
 /** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new. */
-export function spoken(message: Message, { state, words, past, hidden }: Pick<Model, "state" | "words" | "hidden"> & { readonly past?: Past }): string {
+export function spoken(message: Message, { state, words, past, hidden, lesson }: Pick<Model, "state" | "words" | "hidden"> & Partial<Pick<Model, "past" | "lesson">>): string {
   const { t } = words;
   const { from, to, entries = [], matchIndex = 0 } = message;
   const [entry] = entries;
@@ -39,13 +39,17 @@ export function spoken(message: Message, { state, words, past, hidden }: Pick<Mo
     case "entries": {
       if (entry === undefined || repeats(message, state)) return "";
       const { prevLogIndex: index = 0, prevLogTerm: term, leaderCommit = 0 } = message;
+      // A lesson's card is about the write, so the no-op that travels with it doesn't count.
+      const countsNoops = lesson === undefined && !hidden?.includes("noops");
+      const isBatch = entries.filter(({ type }) => countsNoops || type !== "noop").length > 1;
       // Once the leader's first entry is committed, its election is old news.
       const isOld = entry.index <= leaderCommit;
       if (!isOld && entry.type === "noop" && entry.term !== term) {
         if (!hidden?.includes("logs") && hasConflict(from, index, state)) return t("ui.says.check", { index, term });
         // An earlier leader's no-op is sent to repair a log.
-        if (entry.term === message.term) return t("ui.says.leads");
+        if (entry.term === message.term && !isBatch) return t("ui.says.leads");
       }
+      if (isBatch) return messageLabel(message, words);
       const named = entries.find(({ type }) => type !== "noop") ?? entry;
       return named.type === "noop" && hidden?.includes("noops") ? "" : entryText(named, words);
     }

@@ -6,11 +6,15 @@ import { isFaultOrRepair } from "../../run/category";
 import type { Past, Recorded } from "../../run/past";
 import { Spans } from "../../run/spans";
 import type { Span } from "../../run/spans";
+import type { Change } from "../../run/story/plot";
 import type { Entry, Event, EventOf, Message, Micros, Role, Server, ServerName, State } from "../../wire/protocol";
 import { asked } from "../../words/operation";
 import { weight } from "../../words/narration";
 import { glyphOf, isReply } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
+import { CatchUps } from "./catch-ups";
+import { Conditions } from "./conditions";
+import { type Election, Elections } from "./elections";
 import { type Fan, Fans } from "./fans";
 import { Folds, hopOf } from "./folds";
 
@@ -34,6 +38,7 @@ export type Arrow = Span & {
   readonly glyph: Glyph;
   /** A heartbeat and its like have none. */
   readonly fan: Fan | undefined;
+  readonly election?: Election | undefined;
   /** How much of its way it comes: 1 unless it is lost under way. */
   part: number;
   /** A held one waits until someone picks it. */
@@ -42,10 +47,13 @@ export type Arrow = Span & {
 
 /** In the order in which the legend explains them. */
 export const markKinds = [
-  "timeout", "elected", "stepDown", "commit", "learned", "truncate", "snapshot", "config",
+  "timeout", "elected", "stepDown", "commit", "learned", "truncate", "snapshot", "caughtUp", "config",
   "crash", "restart", "freeze", "wipe", "network", "setting", "violation",
 ] as const;
 export type MarkKind = (typeof markKinds)[number];
+
+/** These marks are neither an action nor a win, so they don't end a row of failed elections. */
+const consequences: readonly MarkKind[] = ["timeout", "stepDown", "commit", "learned", "truncate", "snapshot", "caughtUp"];
 
 /** Mark is something that happens to a server, or to the whole cluster, at an instant. */
 export type Mark = Span & {
@@ -56,6 +64,8 @@ export type Mark = Span & {
   readonly event: Event;
   /** The visitor's writes that were committed or overwritten there. */
   writes?: readonly string[];
+  /** The settings that were changed there. */
+  readonly changes?: readonly Change[];
 };
 
 /** Call is a client's operation, from its invocation to its return. */
@@ -87,11 +97,14 @@ export class Chart {
   readonly marks = new Spans<Mark>();
   readonly calls = new Spans<Call>();
   readonly folds: Folds;
+  readonly conditions: Conditions;
   /** How long a message takes with the latest settings. */
   hop: Micros;
   #seq: number;
   readonly #isPaxos: boolean;
   readonly #fans = new Fans();
+  readonly #elections: Elections;
+  readonly #catchUps: CatchUps;
   /** Each server's latest commit, and the writes in its log that it hasn't applied. */
   readonly #commits = new Map<ServerName, Mark>();
   readonly #unapplied = new Map<ServerName, readonly Entry[]>();
@@ -106,11 +119,14 @@ export class Chart {
   readonly #bySerial = new Map<string, Call>();
 
   /** A chart that begins with a state, of which seq is the last event. */
-  constructor(base: State, seq: number, hop = hopOf(base.network)) {
+  constructor(base: State, seq: number) {
     this.#seq = seq;
     this.#isPaxos = base.algorithm !== undefined;
     this.hop = hopOf(base.network);
-    this.folds = new Folds(base.now, hop);
+    this.folds = new Folds(base.now, this.hop);
+    this.conditions = new Conditions(base);
+    this.#elections = new Elections(this.folds);
+    this.#catchUps = new CatchUps(base);
     for (const server of base.servers) {
       this.#join(server, base.now);
       for (const [peer, { matchIndex }] of Object.entries(server.peers)) this.#acked.set(`${peer} ${server.server}`, [server.currentTerm, matchIndex]);
@@ -132,21 +148,32 @@ export class Chart {
     this.#seq = event.seq;
     if (event.kind === "unknown") return;
     this.#change(event);
+    const changes = this.conditions.add(event);
     const kind = markKind(event);
-    if (kind === undefined) return;
+    if (kind !== undefined) this.#mark(kind, event, changes);
+    if (this.#catchUps.completes(event)) this.#mark("caughtUp", event);
+  }
+
+  #mark(kind: MarkKind, event: Event, changes: readonly Change[] = []): void {
     const lane = "server" in event ? { lane: event.server } : {};
-    const mark: Mark = { start: event.at, end: event.at, seq: event.seq, kind, weight: weight(event), event, ...lane };
+    const mark: Mark = { start: event.at, end: event.at, seq: event.seq, kind, weight: weight(event), event, changes, ...lane };
     this.marks.push(mark);
     if (event.kind === "truncate") this.#overwrite(event, mark);
     // A commit is news once it turns out to include a write.
     if (kind === "commit" && "server" in event) this.#commits.set(event.server ?? "", mark);
-    else if (kind === "timeout") this.folds.busy(event.at);
+    else if (event.kind === "timerFired") this.#timeOut(event);
     else if (kind !== "learned") this.folds.result(event.at);
+    if (!consequences.includes(kind)) this.#elections.interrupt();
+  }
+
+  #timeOut({ server, at, reason }: EventOf<"timerFired">): void {
+    if (this.#isPaxos) this.folds.busy(at);
+    else this.#elections.timeOut(server, at, (this.bars.get(server)?.last?.term ?? 0) + 1, reason === "forced");
   }
 
   /** drop forgets what ended before an instant. */
   drop(before: Micros): void {
-    for (const spans of [this.beats, this.talk, this.marks, this.calls, ...this.bars.values()]) spans.drop(before);
+    for (const spans of [this.beats, this.talk, this.marks, this.calls, this.conditions.outages, ...this.bars.values()]) spans.drop(before);
     this.folds.drop(before);
   }
 
@@ -158,6 +185,8 @@ export class Chart {
         break;
       case "role":
         if (event.to === "leader") this.#count(event.server, { hasWon: true });
+        if (event.to === "leader") this.#elections.won(event.server, event.at, event.term);
+        if (event.to !== "candidate" && event.to !== "preCandidate") this.#elections.ended(event.server);
         this.#turn(event.server, event.at, { look: event.to });
         if (event.to === "candidate") this.#count(event.server, { votes: 1, voters: event.voters, isBallot: this.#isPaxos });
         break;
@@ -166,6 +195,7 @@ export class Chart {
         break;
       case "network":
         this.hop = hopOf(event);
+        this.folds.pace(event.at, this.hop);
         break;
       case "append":
         this.#keep(event.server, (kept) => [...kept, ...event.entries.filter(({ data }) => this.#callOf(data)?.isWorkload === false)]);
@@ -174,6 +204,7 @@ export class Chart {
         this.#turn(event.server, event.at, { term: event.to });
         break;
       case "crashed":
+        this.#elections.ended(event.server);
         this.#keep(event.server, (kept) => kept.filter(({ index }) => index < (event.fromIndex ?? event.lastIndex + 1)));
         this.#turn(event.server, event.at, { look: "crashed", term: event.hardState.currentTerm });
         break;
@@ -265,13 +296,19 @@ export class Chart {
     const isHopeless = dies !== undefined || ["crashed", "frozen"].includes(this.bars.get(to)?.last?.look ?? "");
     // In manual mode, the visitor delivers each message and expects to see it.
     const isHeld = arrives === undefined && dies === undefined;
-    const fan = spans === this.beats || (this.#fans.isRoutine(message, isHopeless) && !isHeld) ? undefined : this.#fans.of(message, at, this.folds.hop);
-    const arrow: Arrow = { id, seq, from, to, start: at, ...course({ at, arrives, dies }), glyph, fan };
-    if (fan) this.folds.busy(at, arrow.end);
+    const fan = spans === this.beats || (this.#fans.isRoutine(message, isHopeless, at, this.hop) && !isHeld) ? undefined : this.#fans.of(message, at, this.hop);
+    const election = isHeld ? undefined : this.#elections.sent(message);
+    const arrow: Arrow = { id, seq, from, to, start: at, ...course({ at, arrives, dies }), glyph, fan, election };
+    this.#busy(arrow, at, arrow.end);
+    if (fan) this.#catchUps.sent(message);
     else if (!isReply(glyph)) this.folds.beat(at);
     spans.push(arrow);
     this.#flying.set(id, [arrow, spans]);
     this.#ofClient(message, at, seq);
+  }
+
+  #busy(arrow: Arrow, at: Micros, until: Micros): void {
+    if (isNews(arrow)) this.folds.busy(at, until, arrow.election?.state === "tentative");
   }
 
   /** A reply is a heartbeat's unless it acknowledges more than the one before. */
@@ -298,7 +335,10 @@ export class Chart {
     const [arrow, spans] = this.#flying.get(id) ?? [];
     if (arrow === undefined || spans === undefined) return;
     this.#flying.delete(id);
-    if (arrow.fan) this.folds.busy(at);
+    const { from, to, glyph } = arrow;
+    this.#busy(arrow, at, at);
+    if (kind === "lost" && arrow.fate === "arrives" && (glyph === "entries" || glyph === "snapshot")) this.#fans.lost(from, to);
+    if (kind !== "lost" && (glyph === "requestVote" || glyph === "preVote")) this.#elections.asked(from, to, arrow.election);
     const way = arrow.end - arrow.start;
     const come = arrow.fate === "held" ? 0 : way <= 0 ? 1 : arrow.part * Math.min(1, (at - arrow.start) / way);
     const changed = arrow.end !== at;
@@ -367,17 +407,20 @@ export class Chart {
 
 /** charted brings a chart up to date with a past, or makes one if there is none or what it shows is no
  *  longer true. */
-export function charted(chart: Charted | undefined, past: Past, hop?: Micros): Charted {
+export function charted(chart: Charted | undefined, past: Past): Charted {
   const known = chart !== undefined && chart.past === past && chart.lineage === past.lineage && chart.chart.seq >= past.firstSeq - 1;
-  const made = known ? chart : { past, lineage: past.lineage, chart: new Chart(past.base, past.firstSeq - 1, hop) };
+  const made = known ? chart : { past, lineage: past.lineage, chart: new Chart(past.base, past.firstSeq - 1) };
   for (let seq = made.chart.seq + 1; seq <= past.lastSeq; seq++) {
     const event = past.event(seq);
     if (event !== undefined) made.chart.add(event);
   }
-  // What counts as idle depends on the latency.
-  if (hop === undefined && made.chart.hop !== made.chart.folds.hop) return charted(undefined, past, made.chart.hop);
   if (past.dropped) made.chart.drop(past.first);
   return made;
+}
+
+/** Whether an arrow is drawn on the folded axis. */
+export function isNews({ fan, election }: Arrow): boolean {
+  return fan !== undefined && election?.state !== "folded";
 }
 
 export type Charted = { readonly past: Past; readonly lineage: number; readonly chart: Chart };

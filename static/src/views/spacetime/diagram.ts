@@ -17,6 +17,7 @@ import type { Model } from "../model";
 import { bare } from "../shared/button";
 import { fitIcon, followIcon, zoomInIcon, zoomOutIcon } from "../shared/workspace-icons";
 import { View, same } from "../view";
+import { captionHeight } from "./arrow-room";
 import { inkOf, labelsIn, restyle } from "./canvas";
 import { charted } from "./chart";
 import type { Charted } from "./chart";
@@ -26,14 +27,18 @@ import type { Hit } from "./hit";
 import { meaningOf } from "./keys";
 import { Layers } from "./layers";
 import type { Fonts, Palette } from "./palette";
-import { foot, gutter, heightOf } from "./picture";
-import type { Size, Timing } from "./picture";
+import { foot, gutter } from "./picture";
+import type { Timing } from "./picture";
 import { Pointing } from "./pointing";
 import { initial, instantAt, moved, xOf } from "./scale";
 import type { Extent, Move, Scale } from "./scale";
 
-/** With idle time folded, a message's flight is this wide until the visitor zooms. */
+/** With idle time folded, a message's flight is this wide until the visitor zooms. A young run gets the first of the wider ones that it fits with. */
 const hopPx = 44;
+const youngHopPx = [112, 70];
+
+/** A symbol at the playhead reaches this far into what is yet to come. */
+const symbolPx = 7;
 
 /** One press of a button shows this many times as much, or as little. */
 const zoomStep = 1.6;
@@ -45,6 +50,8 @@ export class Spacetime extends View {
   /** What the visitor chose, and the kind of axis and the latency that the scale was set up for. */
   #choice: Timing | undefined;
   #scaledFor = "";
+  /** Whether the visitor has moved the diagram, or has asked for the whole run, which then stays in view as it grows. */
+  #framing: "usual" | "own" | "whole" = "usual";
   #axis: Axis = trueScale;
   #showsTravel = false;
   #charted: Charted | undefined;
@@ -151,7 +158,7 @@ export class Spacetime extends View {
           <button class="bare" type="button" popovertarget="spacetime-key" aria-label=${t("ui.spacetime.key")} title=${t("ui.spacetime.key")}>?</button>
           ${bare(zoomOutIcon, t("ui.spacetime.zoomOut"), () => this.#zoom(zoomStep))}
           ${bare(zoomInIcon, t("ui.spacetime.zoomIn"), () => this.#zoom(1 / zoomStep))}
-          ${bare(fitIcon, t("ui.spacetime.fit"), () => this.#move({ kind: "fit", grows: this.model?.playing === true }))}
+          ${bare(fitIcon, t("ui.spacetime.fit"), () => this.#move({ kind: "fit" }))}
           <button class="bare" type="button" aria-pressed=${this.#scale.follows ? "true" : "false"} aria-label=${t("ui.spacetime.follow")} title=${t("ui.spacetime.follow")}
             @click=${() => this.#follow()}>${followIcon}</button>
           <button class="bare" type="button" data-travel aria-expanded=${this.#showsTravel} aria-label=${t("ui.spacetime.travel")} title=${t("ui.spacetime.travel")}
@@ -221,10 +228,11 @@ export class Spacetime extends View {
     this.#axis = axis;
     this.#setUpScale(timing === "true" ? undefined : chart.folds.hop, model);
     if (looking) this.#lookAt(model);
+    else if (this.#framing === "whole") this.#keepWhole(model);
     else this.#scale = moved(this.#caughtUp(model), { kind: "now", at: axis.position(present) }, this.#extent(model));
     const both = model.contradiction === undefined ? undefined : contradiction(past, model.contradiction.violation);
     this.#showBoth(both, model);
-    const size = { width: this.#box.width, height: Math.max(this.#box.height, heightOf(chart)) };
+    const size = this.#box;
     const [flows, palette] = [playing && !looking, this.#colours()];
     const kept = [past, past.lineage, size.width, size.height, devicePixelRatio, timing, chart, palette, words, both?.violation, flows];
     const grows = [past.lastSeq, past.firstSeq, this.#scale, known];
@@ -236,8 +244,9 @@ export class Spacetime extends View {
       this.#layers.paint({ ...subject, rings: both && ((picture, scale) => rings(both, picture, scale)) }, this.#scale, known, flows);
       this.#sayCrowded(this.#layers.picture?.crowded === true);
     }
-    this.#place(shown, size);
-    this.#placeLimit(model.travel.from ?? 0, size.height);
+    const { height } = this.#layers.picture?.size ?? size;
+    this.#place(shown, height);
+    this.#placeLimit(model.travel.from ?? 0, height);
   }
 
   /** A lesson or a trace can be about timing, and a workload leaves no idle time. */
@@ -245,13 +254,21 @@ export class Spacetime extends View {
     return this.#choice ?? (hasStory && state.workload === undefined ? "folded" : "true");
   }
 
-  /** Another axis or another latency starts over at the usual zoom, with the moment that is shown in view. */
+  /** Another axis starts over at the usual zoom, with the moment that is shown in view. */
   #setUpScale(hop: Micros | undefined, model: Model): void {
-    const scaledFor = String(hop);
-    if (scaledFor === this.#scaledFor) return;
-    this.#scaledFor = scaledFor;
-    const span = hop === undefined ? initial.span : (hop * this.#width) / hopPx;
-    this.#scale = moved({ ...initial, span }, { kind: "now", at: this.#axis.position(model.shown) }, this.#extent(model));
+    const isSameAxis = String(hop) === this.#scaledFor;
+    if (isSameAxis && (hop === undefined || this.#framing !== "usual" || !this.#scale.follows)) return;
+    const { first, last } = this.#extent(model);
+    const spanAt = (px: number): number => (hop === undefined ? initial.span : (hop * this.#width) / px);
+    const span = spanAt(youngHopPx.find((px) => last - first + (hop ?? 0) < 0.8 * spanAt(px)) ?? hopPx);
+    if (isSameAxis && span === this.#scale.span) return;
+    [this.#scaledFor, this.#framing] = [String(hop), "usual"];
+    this.#scale = moved({ ...initial, span }, { kind: "now", at: this.#axis.position(model.shown) }, { first, last });
+  }
+
+  #keepWhole(model: Model): void {
+    const [extent, { start, span }] = [this.#extent(model), this.#scale];
+    if (extent.last > start + span) this.#scale = moved(this.#scale, { kind: "fit", grows: true }, extent);
   }
 
   #extent({ past, present }: Model): Extent {
@@ -263,6 +280,7 @@ export class Spacetime extends View {
     if (model.contradiction === this.#contradiction) return;
     this.#contradiction = model.contradiction;
     if (both === undefined) return;
+    this.#framing = "own";
     const { position } = this.#axis;
     this.#scale = moved(this.#scale, { kind: "stretch", from: position(both.earlier?.at ?? both.later.at), to: position(both.later.at) }, this.#extent(model));
   }
@@ -287,7 +305,7 @@ export class Spacetime extends View {
     return playing ? scale : moved(scale, { kind: "reveal", at: this.#axis.position(present) }, this.#extent(model));
   }
 
-  #place(shown: Micros, { height }: Size): void {
+  #place(shown: Micros, height: number): void {
     const [playhead, ahead] = [this.#playhead.value, this.#ahead.value];
     if (playhead === undefined || ahead === undefined) return;
     const x = xOf(this.#scale, gutter, this.#width, this.#axis.position(shown));
@@ -295,7 +313,21 @@ export class Spacetime extends View {
     const place = `translateX(${Math.round(Math.max(gutter, Math.min(this.#box.width, x)) * 2) / 2}px)`;
     playhead.classList.toggle("outside", !inSight);
     restyle(playhead, { transform: place, height: `${height - foot}px` });
-    restyle(ahead, { transform: `translateX(${Math.round(Math.max(gutter, x))}px)`, height: `${height - foot}px` });
+    const edge = Math.round(Math.max(gutter, x + symbolPx));
+    restyle(ahead, { transform: `translateX(${edge}px)`, height: `${height - foot}px`, clipPath: this.#sparing(x, edge) });
+  }
+
+  /** What is yet to come is faded from an edge on. This cuts out the labels of what has happened by the playhead. */
+  #sparing(playhead: number, edge: number): string {
+    const { captions, glide } = this.#layers;
+    const holes = captions.flatMap(({ since, left, right, y, isPinned }) => {
+      const shift = isPinned ? 0 : glide;
+      if (since - shift > playhead + 1 || right - shift <= edge) return [];
+      const [from, to] = [left - 1, right + 1].map((at) => Math.round(at - shift - edge));
+      const [top, bottom] = [y - captionHeight / 2 - 1, y + captionHeight / 2 + 1];
+      return `, ${from}px ${top}px, ${to}px ${top}px, ${to}px ${bottom}px, ${from}px ${bottom}px, ${from}px ${top}px, 0 0`;
+    });
+    return holes.length === 0 ? "" : `polygon(evenodd, 0 0, 100% 0, 100% 100%, 0 100%, 0 0${holes.join("")})`;
   }
 
   /** What is left of the oldest moment that the cluster can be taken to is there to look at only. */
@@ -339,6 +371,7 @@ export class Spacetime extends View {
   #move(move: Move): void {
     const { model } = this;
     if (model === undefined) return;
+    if (move.kind !== "reveal") this.#framing = move.kind === "fit" ? "whole" : "own";
     this.#scale = moved(this.#scale, move, this.#extent(model));
     this.again();
   }

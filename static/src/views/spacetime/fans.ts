@@ -12,8 +12,10 @@ const replyWindow = 2;
 export class Fans {
   /** The latest fan of each server and kind of message, with what its messages are about. */
   readonly #latest = new Map<string, { readonly about: string; readonly fan: Fan }>();
-  /** The entries that were last sent on each link. */
-  readonly #lastSent = new Map<string, { readonly about: string; readonly isClaim: boolean }>();
+  /** The entries that were last sent on each link, and whether that copy gets through. */
+  readonly #lastSent = new Map<string, { readonly about: string; readonly isClaim: boolean; arrives: boolean }>();
+  /** When each link last carried a rejection that was news. */
+  readonly #rejected = new Map<string, Micros>();
 
   of(message: Message, at: Micros, hop: Micros): Fan {
     const glyph = glyphOf(message);
@@ -29,22 +31,32 @@ export class Fans {
   }
 
   /**
-   * Whether a message is no more news than a heartbeat. A leader resends entries forever to a follower that it can't
-   * reach, and the acknowledgments of its first entry only complete the election.
+   * Whether a message is no more news than a heartbeat. A leader resends entries until they are acknowledged, which
+   * matters only if this copy gets through and the last one didn't. The acknowledgments of its first entry only complete
+   * the election, and rejections within a hop of each other all say the same.
    */
-  isRoutine(message: Message, isHopeless: boolean): boolean {
+  isRoutine(message: Message, isHopeless: boolean, at: Micros, hop: Micros): boolean {
     const { from, to, type, entries = [], prevLogTerm } = message;
-    if (type === "AppendEntriesReply")
-      return message.success === true && this.#lastSent.get(`${to} ${from}`)?.isClaim === true;
-    if (entries.length === 0 && type !== "InstallSnapshot") return false;
     const [link, about] = [`${from} ${to}`, aboutOf(message)];
-    const isRepeat = this.#lastSent.get(link)?.about === about;
+    if (type === "AppendEntriesReply") {
+      if (message.success) return this.#lastSent.get(`${to} ${from}`)?.isClaim === true;
+      if (at - (this.#rejected.get(link) ?? -Infinity) < hop) return true;
+      this.#rejected.set(link, at);
+    }
+    if (entries.length === 0 && type !== "InstallSnapshot") return false;
+    const last = this.#lastSent.get(link);
     const isClaim = entries.length === 1 && entries[0]?.type === "noop" && entries[0].term !== prevLogTerm;
-    this.#lastSent.set(link, { about, isClaim });
-    return isRepeat && (isHopeless || isClaim);
+    this.#lastSent.set(link, { about, isClaim, arrives: !isHopeless });
+    return last?.about === about && (isHopeless || last.arrives);
+  }
+
+  /** Entries that seemed to get through were lost on their way. */
+  lost(from: string, to: string): void {
+    const last = this.#lastSent.get(`${from} ${to}`);
+    if (last) last.arrives = false;
   }
 }
 
-function aboutOf({ type, term, ballot, entries = [], index, result, leader }: Message): string {
-  return [type, term, ballot, entries[0]?.index, entries.at(-1)?.index, index, result, leader].join();
+function aboutOf({ type, term, ballot, entries = [], index, offset, result, leader }: Message): string {
+  return [type, term, ballot, entries[0]?.index, entries.at(-1)?.index, index, offset, result, leader].join();
 }

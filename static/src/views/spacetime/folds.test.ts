@@ -7,8 +7,10 @@ import { golden, goldens } from "../../run/goldens";
 import type { Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { captionHeight, captionsOf } from "./captions";
+import { captionHeight } from "./arrow-room";
+import { captionsOf } from "./captions";
 import { Chart } from "./chart";
+import type { Election } from "./elections";
 import { Folds } from "./folds";
 import { gutter, heightOf, picture } from "./picture";
 
@@ -38,10 +40,14 @@ test("what is drawn holds still while the run goes on, and a position leads back
   for (const name of goldens) {
     const { chart, events, end } = run(name);
     const places = new Map<number, number>();
+    const elections = new Set<Election>();
     for (const event of events) {
       chart.add(event);
-      const { start, fan } = chart.talk.last ?? {};
-      if (fan && start === event.at) places.set(start, chart.folds.axis(start).position(start));
+      const { start, fan, election } = chart.talk.last ?? {};
+      if (election) elections.add(election);
+      // An election that may yet be folded or unfolded is the exception.
+      const mayMove = election?.state === "folded" || [...elections].some(({ state }) => state === "tentative");
+      if (fan && !mayMove && start === event.at) places.set(start, chart.folds.axis(start).position(start));
     }
     const { position, instant } = chart.folds.axis(end);
     for (const [at, place] of places) assert.ok(Math.abs(position(at) - place) < 0.01, `${name} at ${at}`);
@@ -52,7 +58,7 @@ test("what is drawn holds still while the run goes on, and a position leads back
   }
 });
 
-test("a band hides no news, and says truly whether it held heartbeats", () => {
+test("a band hides no news but failed elections, and says truly whether it held heartbeats", () => {
   const news = /^(role|vote|crashed|restarted|frozen|thawed|invoke|return|network|link|truncate|violation)$/;
   let bands = 0;
   for (const name of goldens) {
@@ -60,10 +66,12 @@ test("a band hides no news, and says truly whether it held heartbeats", () => {
     for (const { fold } of made.bands) {
       const inside = events.filter(({ at }) => at > fold.start && at < fold.end);
       const rounds = inside.flatMap((one) =>
-        one.kind === "sent" && !/Reply|Accepted/.test(one.message.type) ? one.at : [],
+        one.kind === "sent" && !/Reply|Accepted|Vote/.test(one.message.type) ? one.at : [],
       );
+      const isInVain = (one: Event): boolean =>
+        one.kind === "vote" || (one.kind === "role" && one.to !== "leader" && one.from !== "leader");
       assert.deepEqual(
-        inside.filter(({ kind }) => news.test(kind)),
+        inside.filter((one) => news.test(one.kind) && !(fold.failed && isInVain(one))),
         [],
         name,
       );

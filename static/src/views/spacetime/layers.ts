@@ -8,11 +8,12 @@ import { createRef, ref } from "lit-html/directives/ref.js";
 
 import type { Micros } from "../../wire/protocol";
 import { penFor, restyle } from "./canvas";
+import type { Caption } from "./captions";
 import type { Chart } from "./chart";
 import { paintRings } from "./contradiction";
 import type { Rings } from "./contradiction";
 import { glideOf, marginPx, snapped, widened } from "./glide";
-import { paintBars, paintGround, paintMarks, paintMessages } from "./paint";
+import { paintBars, paintGround, paintMarks, paintMessages, paintPins } from "./paint";
 import type { Fonts, Labels, Palette } from "./palette";
 import { firstTick, foot, gutter, picture } from "./picture";
 import type { Picture, Size, Timing } from "./picture";
@@ -36,9 +37,11 @@ export class Layers {
   readonly #messages = createRef<HTMLCanvasElement>();
   readonly #bars = createRef<HTMLCanvasElement>();
   readonly #marks = createRef<HTMLCanvasElement>();
+  readonly #pins = createRef<HTMLCanvasElement>();
   readonly #past = createRef<HTMLElement>();
   /** What was painted last: with which scale, how wide, and how. */
   #picture: Picture | undefined;
+  #captions: readonly Caption[] = [];
   #scale: Scale | undefined;
   #margin = 0;
   /** How far it has been moved since, in CSS pixels. */
@@ -51,11 +54,16 @@ export class Layers {
       <div class="past" ${ref(this.#past)}><canvas ${ref(this.#bars)}></canvas></div>
       <canvas ${ref(this.#marks)}></canvas>
     </div>
+    <canvas class="pins" aria-hidden="true" hidden ${ref(this.#pins)}></canvas>
   `;
 
   /** The picture that was painted last; undefined before the first. */
   get picture(): Picture | undefined {
     return this.#picture;
+  }
+
+  get captions(): readonly Caption[] {
+    return this.#captions;
   }
 
   /** How far the picture stands left of where it was painted, in CSS pixels. */
@@ -65,21 +73,25 @@ export class Layers {
 
   /** paint draws all anew, known up to an instant; flows if time is about to go on. */
   paint(subject: Subject, scale: Scale, known: Micros, flows: boolean): void {
-    const { chart, size, timing, palette, fonts, labels } = subject;
+    const { chart, timing, palette, fonts, labels } = subject;
     const margin = flows ? marginPx : 0;
-    const from = flows ? snapped(scale, size.width - gutter, devicePixelRatio) : scale;
-    const wide = { width: size.width + margin, height: size.height };
-    const { scale: shown, beyond } = widened(from, size.width - gutter, margin);
-    const made = picture(chart, shown, wide, timing, known, beyond);
+    const from = flows ? snapped(scale, subject.size.width - gutter, devicePixelRatio) : scale;
+    const { scale: shown, beyond } = widened(from, subject.size.width - gutter, margin);
+    const made = picture(chart, shown, { ...subject.size, width: subject.size.width + margin }, timing, known, beyond);
+    const [wide, size] = [made.size, { ...made.size, width: subject.size.width }];
     const [ground, messages, bars, marks] = [this.#ground, this.#messages, this.#bars, this.#marks].map(({ value }) => value);
     if (ground === undefined || messages === undefined || bars === undefined || marks === undefined) return;
     on(ground, size, (ctx) => paintGround(ctx, made, size.width, palette, fonts));
     on(messages, wide, (ctx) => paintMessages(ctx, made, palette, fonts, labels));
     on(bars, wide, (ctx) => paintBars(ctx, made, palette, fonts, labels));
     on(marks, wide, (ctx) => {
-      paintMarks(ctx, made, palette, fonts, labels);
+      this.#captions = paintMarks(ctx, made, palette, fonts, labels);
       if (subject.rings !== undefined) paintRings(ctx, subject.rings(made, shown), gutter, palette, fonts);
     });
+    const pins = this.#pins.value;
+    const pinned = Math.max(0, ...this.#captions.map(({ isPinned, right }) => (isPinned ? Math.ceil(right) + 1 : 0)));
+    pins?.toggleAttribute("hidden", pinned === 0);
+    if (pins && pinned > 0) on(pins, { ...size, width: pinned }, (ctx) => paintPins(ctx, this.#captions, palette, fonts));
     [this.#picture, this.#scale, this.#margin] = [made, from, margin];
     this.#move(0);
     this.until(scale, made.axis.position(known), size);
@@ -104,7 +116,7 @@ export class Layers {
     if (past === undefined) return;
     const x = xOf(scale, gutter, size.width - gutter, known);
     const cut = this.#margin === 0 ? "" : `inset(0 ${Math.max(0, Math.round((size.width - x) * 10) / 10)}px 0 0)`;
-    restyle(past, { clipPath: cut, height: `${size.height - foot}px` });
+    restyle(past, { clipPath: cut, height: `${(this.#picture?.size ?? size).height - foot}px` });
   }
 
   #move(glide: number): void {

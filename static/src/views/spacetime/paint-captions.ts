@@ -1,6 +1,7 @@
 // Paints the timeline's pills and its bands of folded time.
 
-import { type Caption, captionHeight } from "./captions";
+import { captionHeight } from "./arrow-room";
+import type { Caption } from "./captions";
 import type { Fonts, Labels, Palette } from "./palette";
 import { foot, gutter, head, type Picture } from "./picture";
 
@@ -60,8 +61,11 @@ export function paintBandTexts(
     if (x1 < gutter) continue;
     const middle = (x1 + x2) / 2;
     const held = fold.beats > 0 ? `♥ ×${fold.beats}` : labels.words.t("ui.spacetime.silence");
-    const isCovered = captions.some(({ left, right, y }) => y < head && left < x2 && x1 < right);
-    if (ctx.measureText(held).width <= x2 - x1 + 4) ctx.fillText(held, middle, isCovered ? underFirstLane : head / 2);
+    const isFree = (at: number): boolean =>
+      !captions.some(({ left, right, y }) => Math.abs(y - at) < captionHeight - 2 && left < x2 && x1 < right);
+    const y = [head / 2, underFirstLane].find(isFree);
+    const hasRoom = y !== undefined && ctx.measureText(held).width <= x2 - x1 + 4;
+    if (hasRoom && (fold.beats > 0 || !fold.failed)) ctx.fillText(held, middle, y);
     // The plus sign tells a duration from the times of the axis, which keep clear of the bands.
     const lasted = `+${labels.duration(fold.end - fold.start)}`;
     const half = ctx.measureText(lasted).width / 2;

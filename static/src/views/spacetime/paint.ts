@@ -10,8 +10,8 @@ import { termLabels } from "./labels";
 import type { TermLabel } from "./labels";
 import { captionFont, paintBands, paintBandTexts, paintCaptions } from "./paint-captions";
 import type { Fonts, Labels, Palette } from "./palette";
-import { foot, gutter } from "./picture";
-import type { DrawnArrow, DrawnBar, DrawnCall, DrawnMark, Picture } from "./picture";
+import { foot, gutter, head } from "./picture";
+import type { DrawnArrow, DrawnBar, DrawnCall, DrawnMark, DrawnOutage, Picture } from "./picture";
 
 /** paint draws a whole picture on one canvas. */
 export function paint(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
@@ -20,7 +20,7 @@ export function paint(ctx: CanvasRenderingContext2D, picture: Picture, palette: 
   paintGround(ctx, picture, width, palette, fonts);
   paintMessages(ctx, picture, palette, fonts, labels);
   paintBars(ctx, picture, palette, fonts, labels);
-  paintMarks(ctx, picture, palette, fonts, labels);
+  paintPins(ctx, paintMarks(ctx, picture, palette, fonts, labels), palette, fonts);
 }
 
 /** paintGround draws what does not move with time: the lanes and their names. */
@@ -48,21 +48,28 @@ export function paintMessages(ctx: CanvasRenderingContext2D, picture: Picture, p
 /** paintBars draws what lasts up to the present: what the servers are, and what clients wait for. */
 export function paintBars(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
   withinLanes(ctx, picture, () => {
+    for (const outage of picture.outages) paintOutage(ctx, outage, palette);
     for (const call of picture.calls) if (isOpen(call)) paintCall(ctx, call, picture, palette, fonts);
     for (const bar of picture.bars) paintBar(ctx, bar, palette);
     if (picture.axis === trueScale) paintTerms(ctx, picture, palette, fonts, labels);
   });
 }
 
-/** paintMarks draws what happens at an instant, in words where there is room. */
-export function paintMarks(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
+/** paintMarks draws what happens at an instant, in words where there is room. It returns the captions. */
+export function paintMarks(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): readonly Caption[] {
   ctx.font = captionFont(fonts);
   const captions = captionsOf(picture, { words: labels.words, widthOf: (text) => ctx.measureText(text).width });
   paintBandTexts(ctx, picture, captions, palette, fonts, labels);
   withinLanes(ctx, picture, () => {
     for (const mark of picture.marks) paintDrawnMark(ctx, mark, captions, picture, palette);
-    paintCaptions(ctx, captions, palette, fonts);
+    paintCaptions(ctx, captions.filter(({ isPinned }) => !isPinned), palette, fonts);
   });
+  return captions;
+}
+
+/** paintPins draws the captions that don't move with time. */
+export function paintPins(ctx: CanvasRenderingContext2D, captions: readonly Caption[], palette: Palette, fonts: Fonts): void {
+  paintCaptions(ctx, captions.filter(({ isPinned }) => isPinned), palette, fonts);
 }
 
 function isOpen({ call }: DrawnCall): boolean {
@@ -100,6 +107,14 @@ function paintTimes(ctx: CanvasRenderingContext2D, { ticks, step, size, axis }: 
 }
 
 // Bars.
+
+/** A line above the lanes continues the outage's label, and the lanes that it affects are tinted. */
+function paintOutage(ctx: CanvasRenderingContext2D, { x1, x2, ys }: DrawnOutage, palette: Palette): void {
+  line(ctx, x1, head - 2.5, x2, head - 2.5, palette.danger, 2, "butt");
+  ctx.globalAlpha = 0.16;
+  for (const y of ys) line(ctx, x1, y, x2, y, palette.danger, 16, "butt");
+  ctx.globalAlpha = 1;
+}
 
 function paintBar(ctx: CanvasRenderingContext2D, { bar, x1, x2, y, newTerm }: DrawnBar, palette: Palette): void {
   paintLook(ctx, bar.look, x1, x2, y, palette);
@@ -246,6 +261,10 @@ export function paintMark(ctx: CanvasRenderingContext2D, kind: MarkKind, x: numb
     case "snapshot":
       shape(ctx, [[x - 5.5, y - 5.5], [x + 5.5, y - 5.5], [x + 5.5, y + 5.5], [x - 5.5, y + 5.5]], palette.surface, palette.edge);
       shape(ctx, [[x - 2, y - 2], [x + 2, y - 2], [x + 2, y + 2], [x - 2, y + 2]], palette.edge, palette.edge);
+      break;
+    case "caughtUp":
+      ring(ctx, x, y, 6, palette.ok, palette.surface);
+      path(ctx, palette.ok, 1.7, [[x - 2.8, y], [x - 0.8, y + 2.2], [x + 3, y - 2.4]]);
       break;
     case "config":
       diamond(ctx, x, y, 6, palette.surface, palette.accent);

@@ -23,7 +23,7 @@ function long(events: number): Chart {
     const at = i * 50_000;
     const type = i % 20 === 0 ? "RequestVote" : "AppendEntries";
     add({ kind: "sent", at, message: message(i, type), arrives: at + 10_000 });
-    if (i % 20 === 0) add({ kind: "timerFired", at, server: "S1", timer: "election" });
+    if (i % 20 === 0) add({ kind: "timerFired", at, server: "S1", timer: "election", reason: "forced" });
     add({ kind: "delivered", at: at + 10_000, message: i, type, from: "S1", to: "S2" });
   }
   return chart;

@@ -1,8 +1,11 @@
 // What of a chart is in sight, in pixels. As much as an eye can tell apart and no more: however long the
 // run, a picture has a bounded number of things in it.
 
+import type { Spans } from "../../run/spans";
 import type { Micros } from "../../wire/protocol";
-import type { Arrow, Bar, Call, Chart, Mark } from "./chart";
+import { sidesOf } from "../ring/sides";
+import { type Arrow, type Bar, type Call, type Chart, isNews, type Mark } from "./chart";
+import type { Outage } from "./conditions";
 import { type Axis, type Fold, trueScale } from "./folds";
 import { ticks, xOf } from "./scale";
 import type { Scale } from "./scale";
@@ -37,7 +40,17 @@ export type DrawnCall = {
   readonly point?: number;
 };
 
+/** `sides` are those of a complete partition. `ys` are the lanes that are cut off, or at the ends of a cut link. */
+export type DrawnOutage = {
+  readonly outage: Outage;
+  readonly sides: readonly (readonly string[])[];
+  readonly x1: number;
+  readonly x2: number;
+  readonly ys: readonly number[];
+};
+
 export type Picture = {
+  /** It is higher than its window if the lanes need that. */
   readonly size: Size;
   readonly left: number;
   readonly width: number;
@@ -48,6 +61,7 @@ export type Picture = {
   readonly bands: readonly { readonly fold: Fold; readonly x1: number; readonly x2: number }[];
   readonly lanes: readonly Lane[];
   readonly bars: readonly DrawnBar[];
+  readonly outages: readonly DrawnOutage[];
   readonly arrows: readonly DrawnArrow[];
   readonly marks: readonly DrawnMark[];
   readonly calls: readonly DrawnCall[];
@@ -95,35 +109,61 @@ export function picture(chart: Chart, scale: Scale, size: Size, timing: Timing, 
   const axis = folded ?? trueScale;
   const place = (position: number): number => xOf(scale, left, width, position);
   const x = (at: Micros): number => place(axis.position(at));
-  const lanes = lanesOf(chart, size.height);
-  const y = new Map(lanes.map((lane) => [lane.name, lane.y]));
   const [start, end] = [axis.instant(scale.start), axis.instant(scale.start + scale.span)];
-  const { arrows, crowded } = arrowsOf(chart, start, end, timing, x, y);
   const folds = folded?.between(scale.start, scale.start + scale.span) ?? [];
   const bands = folds.map((fold) => ({ fold, x1: place(fold.from), x2: place(fold.to) }));
+  const last = Math.min(end, axis.instant(axis.position(known) + beyond));
+  const storms = folds.filter(({ failed, bandStart, bandEnd }) => failed && bandEnd > start && bandStart < end);
+  const { news, beats, crowded } = arrowsIn(chart, around(storms, start, end), timing);
+  const calls = thinned(within(chart.calls, [[start, last]]));
+  const isInView = (name: string): boolean => calls.some(({ client }) => client === name) || news.some(({ from, to }) => from === name || to === name);
+  const names = { servers: chart.servers, clients: folded ? chart.clients.filter(isInView) : chart.clients };
+  const height = Math.max(size.height, heightOf(names));
+  const lanes = lanesOf(names, height);
+  const y = new Map(lanes.map((lane) => [lane.name, lane.y]));
   const { step, at } = ticks(scale, width, tickDistance);
-  const last = Math.min(end, known + beyond);
   return {
-    ...{ size, left, width, axis, bands, lanes, arrows, crowded, step },
-    hop: (chart.folds.hop * width) / scale.span,
+    ...{ size: { width: size.width, height }, left, width, axis, bands, lanes, crowded, step },
+    hop: ((folded ? chart.folds.hop : chart.hop) * width) / scale.span,
     servers: chart.servers.length,
-    bars: barsOf(chart, start, last, x, y),
-    marks: marksOf(chart, start, end, timing, x, y),
-    calls: callsOf(chart, start, last, x, y),
-    ticks: (folded ? burstTicks(bands, [start, Math.min(end, known)], step, x) : at.map((instant) => ({ x: x(instant), at: instant })))
+    arrows: [...beats.map((arrow) => drawArrow(arrow, true, x, y, lanes)), ...news.map((arrow) => drawArrow(arrow, false, x, y, lanes))],
+    bars: barsOf(chart, around(storms, start, last), storms, x, y),
+    outages: outagesOf(chart, start, last, x, y),
+    marks: marksOf(within(chart.marks, around(storms, start, end)), timing, x, y),
+    calls: calls.map((call) => ({ call, y: y.get(call.client) ?? 0, x1: x(call.start), x2: x(Math.min(call.end, last)), ...(call.point && { point: x(call.point.at) }) })),
+    ticks: (folded ? burstTicks(bands, [start, Math.min(end, known)], x) : at.map((instant) => ({ x: x(instant), at: instant })))
       .filter((tick) => tick.at === 0 || tick.x >= firstTick),
   };
 }
 
+type Stretch = readonly [from: Micros, to: Micros];
+
+/** The stretches before, between and after some bands. If the view begins or ends in a band, that one has no length. */
+function around(folds: readonly Fold[], start: Micros, end: Micros): readonly Stretch[] {
+  const clamp = (at: Micros): Micros => Math.max(start, Math.min(end, at));
+  return [...folds, undefined].map((fold, i) => [clamp(folds[i - 1]?.bandEnd ?? start), clamp(fold?.bandStart ?? end)]);
+}
+
+/** What touches any of the stretches, up to a number. What a band holds is never visited, however long it lasted. */
+function within<T extends Arrow | Call | Mark>(spans: Spans<T>, stretches: readonly Stretch[], most = Infinity): T[] {
+  const found: T[] = [];
+  for (const [i, [from, to]] of stretches.entries()) {
+    const seen = stretches[i - 1]?.[1] ?? -Infinity;
+    spans.visit(from, to, (one) => one.start <= seen || found.push(one) < most);
+  }
+  return found;
+}
+
 /** The round instants in each burst that keep clear of the bands' durations and of each other. */
-function burstTicks(bands: Picture["bands"], [start, end]: readonly [Micros, Micros], step: Micros, x: X): Picture["ticks"] {
-  const edges = [start, ...bands.flatMap(({ fold }) => [fold.bandStart, fold.bandEnd]), end];
+function burstTicks(bands: Picture["bands"], [start, end]: Stretch, x: X): Picture["ticks"] {
   const clear = tickDistance / 2;
   const found: { x: number; at: Micros }[] = [];
-  for (let i = 0; i < edges.length; i += 2) {
-    const [from = 0, to = 0] = edges.slice(i);
-    for (let at = Math.max(0, Math.ceil(from / step)) * step; at <= to; at += step)
-      if (bands.every(({ x1, x2 }) => x(at) < x1 - clear || x(at) > x2 + clear)) found.push({ x: x(at), at });
+  for (const [from, to] of around(bands.map(({ fold }) => fold), start, end)) {
+    // Each burst has the scale of its own latency.
+    for (const at of ticks({ start: from, span: to - from, follows: false }, x(to) - x(from), tickDistance).at) {
+      const isApart = x(at) - (found.at(-1)?.x ?? -Infinity) > 0.9 * tickDistance;
+      if (isApart && bands.every(({ x1, x2 }) => x(at) < x1 - clear || x(at) > x2 + clear)) found.push({ x: x(at), at });
+    }
   }
   return found;
 }
@@ -131,60 +171,75 @@ function burstTicks(bands: Picture["bands"], [start, end]: readonly [Micros, Mic
 type X = (at: Micros) => number;
 type Y = ReadonlyMap<string, number>;
 
-function lanesOf({ servers, clients }: Chart, height: number): readonly Lane[] {
+function lanesOf({ servers, clients }: Pick<Chart, "servers" | "clients">, height: number): readonly Lane[] {
   const names = [...servers.map((name) => ({ name, kind: "server" as const })), ...clients.map((name) => ({ name, kind: "client" as const }))];
   const apart = Math.max(closestLanes, Math.min(44, (height - head - foot) / Math.max(1, names.length)));
   return names.map((lane, i) => ({ ...lane, y: Math.round(head + (i + 0.5) * apart) }));
 }
 
-function barsOf(chart: Chart, start: Micros, end: Micros, x: X, y: Y): readonly DrawnBar[] {
+/** Across a band of failed elections, each server has one bar. */
+function barsOf(chart: Chart, stretches: readonly Stretch[], storms: readonly Fold[], x: X, lanes: Y): readonly DrawnBar[] {
   const drawn: DrawnBar[] = [];
   for (const [server, bars] of chart.bars) {
-    let before: Bar | undefined;
-    bars.visit(start, end, (bar) => {
-      drawn.push({ bar, y: y.get(server) ?? 0, x1: x(Math.max(bar.start, start)), x2: x(Math.min(bar.end, end)), newTerm: bar.start >= start && bar.term !== before?.term });
-      before = bar;
-    });
+    const y = lanes.get(server) ?? 0;
+    for (const [i, [start, end]] of stretches.entries()) {
+      let before: Bar | undefined;
+      bars.visit(start, end, (bar) => {
+        drawn.push({ bar, y, x1: x(Math.max(bar.start, start)), x2: x(Math.min(bar.end, end)), newTerm: bar.start >= start && bar.term !== before?.term });
+        before = bar;
+      });
+      const [failed, next] = [storms[i]?.failed, stretches[i + 1]?.[0]];
+      if (before === undefined || failed === undefined || next === undefined) continue;
+      const look = !failed.servers.includes(server) ? before.look : failed.terms ? "candidate" : "preCandidate";
+      drawn.push({ bar: { start: Math.min(before.start, end), end: next, look, term: before.term }, y, x1: x(end), x2: x(next), newTerm: false });
+    }
   }
   return drawn;
 }
 
-function arrowsOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X, y: Y): Pick<Picture, "arrows" | "crowded"> {
-  const found: Arrow[] = [];
-  chart.talk.visit(start, end, (arrow) => void ((arrow.fan || timing === "true") && found.push(arrow)));
-  const beats: Arrow[] = [];
-  let crowded = found.length > mostArrows;
-  if (timing === "true" && !crowded) {
-    const room = mostArrows - found.length;
-    chart.beats.visit(start, end, (arrow) => {
-      beats.push(arrow);
-      return beats.length <= room;
-    });
-    crowded = beats.length > room;
-  }
-  const draw = (arrow: Arrow, faint: boolean): DrawnArrow => {
-    const [from, to] = [y.get(arrow.from) ?? 0, y.get(arrow.to) ?? 0];
-    const arrival = arrow.fate === "held" ? arrow.start : arrow.end;
-    return { arrow, x1: x(arrow.start), y1: from, x2: x(arrival), y2: arrow.fate === "held" ? from : from + (to - from) * arrow.part, faint };
-  };
-  const shown = crowded && beats.length > 0 ? [] : beats;
-  return {
-    arrows: [...shown.map((arrow) => draw(arrow, true)), ...thinned(found).map((arrow) => draw(arrow, false))],
-    crowded,
-  };
+function outagesOf({ conditions, servers }: Chart, start: Micros, end: Micros, x: X, y: Y): readonly DrawnOutage[] {
+  const drawn: DrawnOutage[] = [];
+  conditions.outages.visit(start, end, (outage) => {
+    const [x1, x2] = [x(Math.max(outage.start, start)), x(Math.min(outage.end, end))];
+    if (x2 - x1 < 1) return;
+    const sides = sidesOf(servers, outage.cuts);
+    const [, ...smaller] = [...sides].sort((a, b) => b.length - a.length);
+    const names = new Set((sides.length > 0 ? smaller : outage.cuts).flat());
+    drawn.push({ outage, sides, x1, x2, ys: [...names].flatMap((name) => y.get(name) ?? []) });
+  });
+  return drawn;
+}
+
+function arrowsIn(chart: Chart, stretches: readonly Stretch[], timing: Timing): { readonly news: readonly Arrow[]; readonly beats: readonly Arrow[]; readonly crowded: boolean } {
+  const talk = within(chart.talk, stretches);
+  const news = timing === "true" ? talk : talk.filter(isNews);
+  const room = mostArrows - news.length;
+  const beats = timing === "true" && room >= 0 ? within(chart.beats, stretches, room + 1) : [];
+  const crowded = beats.length > room;
+  return { news: thinned(news), beats: crowded ? [] : beats, crowded };
+}
+
+function drawArrow(arrow: Arrow, faint: boolean, x: X, y: Y, lanes: readonly Lane[]): DrawnArrow {
+  const [y1, to, x1] = [y.get(arrow.from) ?? 0, y.get(arrow.to) ?? 0, x(arrow.start)];
+  if (arrow.fate === "held") return { arrow, x1, y1, x2: x1, y2: y1, faint };
+  if (arrow.part === 1 || y1 === to) return { arrow, x1, y1, x2: x(arrow.end), y2: to, faint };
+  // A message that is lost on its way ends between two lanes, or it would seem to have been lost at a server.
+  const gaps = Math.round(Math.abs(to - y1) / ((lanes[1]?.y ?? Infinity) - (lanes[0]?.y ?? 0)));
+  const part = (Math.max(1, Math.ceil(arrow.part * gaps)) - 0.5) / gaps;
+  return { arrow, x1, y1, x2: x(arrow.end), y2: y1 + (to - y1) * part, faint };
 }
 
 /** thinned leaves every so many-th, if there are too many. */
-function thinned(arrows: readonly Arrow[]): readonly Arrow[] {
-  const every = Math.ceil(arrows.length / mostArrows);
-  return every <= 1 ? arrows : arrows.filter((_, i) => i % every === 0);
+function thinned<T>(all: readonly T[]): readonly T[] {
+  const every = Math.ceil(all.length / mostArrows);
+  return every <= 1 ? all : all.filter((_, i) => i % every === 0);
 }
 
-function marksOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X, y: Y): readonly DrawnMark[] {
+function marksOf(marks: readonly Mark[], timing: Timing, x: X, y: Y): readonly DrawnMark[] {
   const drawn: DrawnMark[] = [];
   const last = new Map<string, number>();
-  chart.marks.visit(start, end, (mark) => {
-    if (timing === "folded" && (mark.kind === "learned" || (mark.kind === "commit" && !mark.writes))) return;
+  for (const mark of marks) {
+    if (timing === "true" ? mark.kind === "caughtUp" : mark.kind === "learned" || (mark.kind === "commit" && !mark.writes)) continue;
     const lane = mark.lane ?? "";
     const here: DrawnMark = { mark, x: x(mark.start), y: y.get(lane) ?? head / 2 };
     const i = last.get(lane);
@@ -193,19 +248,12 @@ function marksOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X,
       last.set(lane, drawn.push(here) - 1);
     } else if (mark.kind === "network" && before.mark.kind === "network") {
       drawn[i] = { ...before, more: (before.more ?? 0) + 1 };
+    } else if (mark.kind === "caughtUp") {
+      // Its label follows that of the overwrite or snapshot that did it.
+      drawn.push(here);
     } else if (mark.writes || mark.kind === "wipe" || (mark.weight > before.mark.weight && !before.mark.writes)) {
       drawn[i] = here;
     }
-  });
+  }
   return drawn;
-}
-
-function callsOf(chart: Chart, start: Micros, end: Micros, x: X, y: Y): readonly DrawnCall[] {
-  const drawn: DrawnCall[] = [];
-  chart.calls.visit(start, end, (call) => {
-    const point = call.point === undefined ? {} : { point: x(call.point.at) };
-    drawn.push({ call, y: y.get(call.client) ?? 0, x1: x(call.start), x2: x(Math.min(call.end, end)), ...point });
-  });
-  const crowd = Math.ceil(drawn.length / mostArrows);
-  return crowd <= 1 ? drawn : drawn.filter((_, i) => i % crowd === 0);
 }

@@ -50,7 +50,10 @@ test("fit shows all there is", () => {
   const all = moved(scale, { kind: "fit" }, extent);
   assert.ok(all.start <= extent.first && all.start + all.span >= extent.last);
   const playing = moved(scale, { kind: "fit", grows: true }, extent);
-  assert.ok(moved(playing, { kind: "follow", at: extent.last }, extent).start <= extent.first);
+  for (const { start, span } of [all, playing]) {
+    const filled = (extent.last - start) / span;
+    assert.ok(start <= extent.first && filled > 0.9 && filled < 1, `${filled}`);
+  }
 });
 
 test("revealing moves no more than it takes", () => {

@@ -23,7 +23,7 @@ export type Move =
   | { readonly kind: "pan"; readonly share: number }
   /** Shows `factor` times as much, with the instant `about` staying where it is. */
   | { readonly kind: "zoom"; readonly factor: number; readonly about: Micros }
-  /** A run that `grows` gets room to go on, or following it would hide its start at once. */
+  /** A run that `grows` gets some room to go on, so that the scale doesn't change in every frame. */
   | { readonly kind: "fit"; readonly grows?: boolean }
   /** Brings all from one instant to another into sight, if it isn't. */
   | { readonly kind: "stretch"; readonly from: Micros; readonly to: Micros }
@@ -53,7 +53,7 @@ export function moved(scale: Scale, move: Move, extent: Extent): Scale {
       return scale.follows ? zoomed : within(zoomed, extent);
     }
     case "fit": {
-      const span = Math.max(leastSpan, (extent.last - extent.first) * (move.grows ? 1.4 : 1.04));
+      const span = Math.max(leastSpan, (extent.last - extent.first) * (move.grows ? 1.12 : 1.04));
       return { start: extent.first - 0.02 * span, span, follows: false };
     }
     case "stretch": {

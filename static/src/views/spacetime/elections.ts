@@ -1,0 +1,103 @@
+// Follows elections, so that the timeline can fold those that fail in a row. The first stays drawn. So does the second,
+// unless a third follows, and so does one that wins.
+
+import type { Message, Micros, ServerName } from "../../wire/protocol";
+import type { Folds } from "./folds";
+
+/** A server's attempt, from its timeout on. A tentative one is drawn, but will be folded if another attempt follows. */
+export type Election = {
+  readonly server: ServerName;
+  readonly start: Micros;
+  /** A pre-vote has none. */
+  term?: number | undefined;
+  state: "drawn" | "tentative" | "folded";
+};
+
+type Streak = {
+  readonly firstTerm: number;
+  readonly tries: Map<ServerName, number>;
+  readonly tentative: Election[];
+  isFolded: boolean;
+};
+
+export class Elections {
+  readonly #folds: Folds;
+  /** The election of each server that is a candidate. */
+  readonly #running = new Map<ServerName, Election>();
+  /** The election of the request that each link last delivered. A refusal's term doesn't tell which one it answers. */
+  readonly #asked = new Map<string, Election | undefined>();
+  #streak: Streak | undefined;
+  #lastWon = 0;
+
+  constructor(folds: Folds) {
+    this.#folds = folds;
+  }
+
+  /** `term` is the one that the server would run for. A timeout that the visitor forces is always drawn. */
+  timeOut(server: ServerName, at: Micros, term: number, isForced: boolean): void {
+    if (isForced || this.#running.size === 0) {
+      this.#folds.busy(at);
+      this.interrupt();
+    }
+    this.#streak ??= { firstTerm: term, tries: new Map(), tentative: [], isFolded: false };
+    const streak = this.#streak;
+    const tries = (streak.tries.get(server) ?? 0) + 1;
+    streak.tries.set(server, tries);
+    const round = Math.max(tries, term - streak.firstTerm + 1);
+    if (round > 2 && !streak.isFolded) this.#fold(streak);
+    const state = streak.isFolded ? "folded" : round === 2 ? "tentative" : "drawn";
+    const election: Election = { server, start: at, state };
+    this.#running.set(server, election);
+    if (state === "tentative") streak.tentative.push(election);
+    if (state !== "folded") this.#folds.busy(at, at, state === "tentative");
+  }
+
+  /** Returns the election that a message belongs to. */
+  sent({ type, from, to, term }: Message): Election | undefined {
+    if (type === "RequestVoteReply" || type === "PreVoteReply") return this.#asked.get(`${to} ${from}`);
+    const election = type === "RequestVote" || type === "PreVote" ? this.#running.get(from) : undefined;
+    if (election && type === "RequestVote") election.term = term;
+    if (election?.state === "folded") this.#fail(election);
+    return election;
+  }
+
+  asked(from: string, to: string, election: Election | undefined): void {
+    this.#asked.set(`${from} ${to}`, election);
+  }
+
+  won(server: ServerName, at: Micros, term: number): void {
+    const election = this.#running.get(server);
+    this.#lastWon = Math.max(this.#lastWon, term);
+    if (election?.state === "folded") {
+      election.state = "drawn";
+      this.#folds.unfold(election.start, at);
+    }
+    this.#folds.won(at, term);
+  }
+
+  /** The server is no longer a candidate. */
+  ended(server: ServerName): void {
+    this.#running.delete(server);
+  }
+
+  /** After a win or an action, the next election is news again. */
+  interrupt(): void {
+    for (const election of this.#streak?.tentative ?? []) if (election.state === "tentative") election.state = "drawn";
+    this.#streak = undefined;
+    this.#folds.settle();
+  }
+
+  #fold(streak: Streak): void {
+    streak.isFolded = true;
+    for (const election of streak.tentative) {
+      election.state = "folded";
+      this.#fail(election);
+    }
+    this.#folds.retract();
+  }
+
+  /** Behind a partition, a server can run for a term that the other side has won. */
+  #fail({ server, start, term = 0 }: Election): void {
+    this.#folds.fail(start, server, term > this.#lastWon ? term : undefined);
+  }
+}

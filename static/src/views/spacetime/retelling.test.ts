@@ -1,0 +1,170 @@
+// What the folded timeline says about repairs, storms and partitions, against seeded runs of the real simulator.
+// SWEEP_RUNS and SWEEP_SEED choose more runs, or other ones.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import test from "node:test";
+
+import { lastIndex } from "../../run/logs";
+import { workingLeader } from "../../run/reach";
+import { reduce } from "../../run/reducer";
+import { isShort } from "../../short";
+import type { Command, Event, State } from "../../wire/protocol";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import { hiddenBy, lengthOf } from "./arrow-room";
+import { type Caption, captionsOf } from "./captions";
+import { Chart } from "./chart";
+import { gutter, type Picture, picture } from "./picture";
+
+type Ask = (request: object) => Promise<{ state: State; events: Event[] }>;
+type Drawing = Picture & { readonly captions: readonly Caption[]; readonly texts: readonly string[] };
+
+const wording = { words: translator(en, "en"), widthOf: (text: string) => 7 * text.length };
+
+class Run {
+  readonly chart: Chart;
+  readonly events: Event[] = [];
+  /** The state before each event. */
+  readonly before = new Map<Event, State>();
+  readonly #ask: Ask;
+  #now = 0;
+  state: State;
+
+  constructor(ask: Ask, state: State) {
+    [this.#ask, this.state, this.chart] = [ask, state, new Chart(state, 0)];
+  }
+
+  get leader(): string {
+    return workingLeader(this.state)?.server ?? "S1";
+  }
+
+  get followers(): readonly string[] {
+    return this.state.servers.flatMap(({ server }) => (server === this.leader ? [] : server));
+  }
+
+  /** Acts, and then waits. */
+  async do(action: Command | undefined, ms: number): Promise<void> {
+    this.#now += 1000 * ms;
+    for (const request of [...(action ? [{ action }] : []), { until: this.#now }]) {
+      for (const event of (await this.#ask(request)).events) {
+        this.events.push(event);
+        this.before.set(event, this.state);
+        this.chart.add(event);
+        this.state = reduce(this.state, event);
+      }
+    }
+  }
+
+  /** Screens of a laptop at the usual zoom, overlapping by half. The last one ends at the present. */
+  screens(): readonly Drawing[] {
+    const [{ position }, { hop }] = [this.chart.folds.axis(this.#now), this.chart.folds];
+    const all: Drawing[] = [];
+    for (let end = position(this.#now) + 3 * hop; end > position(0); end -= 8 * hop) {
+      const scale = { start: end - 16 * hop, span: 16 * hop, follows: false };
+      const made = picture(this.chart, scale, { width: gutter + 16 * 44, height: 190 }, "folded", this.#now);
+      const captions = captionsOf(made, wording);
+      all.unshift({ ...made, captions, texts: captions.map(({ text }) => text.replace(/\s/g, " ")) });
+    }
+    return all;
+  }
+}
+
+const write = (value: number): Command => ({ do: "write", key: "x", value: String(value) });
+const count = (screen: Drawing | undefined, text: RegExp): number =>
+  screen?.texts.filter((one) => text.test(one)).length ?? 0;
+
+const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
+  async repair(run) {
+    const [server = ""] = run.followers;
+    await run.do({ do: "crash", server }, 100);
+    for (const value of [1, 2, 3]) await run.do({ ...write(value), to: run.leader } as Command, 200);
+    assert.ok(run.screens().every((screen) => count(screen, /caught up/) === 0));
+    await run.do({ do: "crash", server: run.leader }, 1500);
+    await run.do({ do: "restart", server }, 300);
+    const last = run.screens().at(-1);
+    assert.deepEqual([count(last, /^entries 2–\d$/), count(last, /^caught up$/)], [1, 1], String(last?.texts));
+    assert.ok(!last?.lanes.some(({ kind }) => kind === "client"), "an idle client has no lane");
+  },
+  async storm(run) {
+    await run.do({ do: "network", latency: 400_000 }, 6000);
+    const last = run.screens().at(-1);
+    assert.equal(count(last, /^terms \d–\d\d, no winner$/), 1, String(last?.texts));
+    const asked = last?.arrows.flatMap(({ arrow }) => (arrow.start > 1_000_000 && arrow.election?.term) || []);
+    assert.equal(new Set(asked).size, 1, "only the first election is drawn");
+    await run.do({ do: "network", latency: 10_000 }, 2500);
+  },
+  async patience(run) {
+    await run.do({ do: "network", latency: 300_000, jitter: 200_000 }, 3000);
+    await run.do(write(1), 2000);
+    await run.do({ do: "configure", electionTimeout: [1_600_000, 3_200_000] }, 9000);
+  },
+  async loss(run) {
+    await run.do({ do: "network", loss: 0.5 }, 300);
+    for (const value of [1, 2, 3]) await run.do(write(value), 1200);
+  },
+  async partition(run) {
+    await run.do({ do: "partition", groups: [run.followers.slice(0, 2)] }, 1000);
+    await run.do({ do: "freeze", server: run.followers[2] ?? "" }, 100);
+    for (const value of [1, 2, 3, 4]) await run.do({ ...write(value), to: run.leader } as Command, 1000);
+    const last = run.screens().at(-1);
+    const pinned = last?.captions.filter(({ isPinned }) => isPinned).map(({ text }) => text.split(":")[0]);
+    assert.deepEqual([pinned, last?.outages.map(({ ys }) => ys.length)], [["‹ partition", "‹ frozen"], [2]]);
+    await run.do({ do: "healAll" }, 1500);
+  },
+};
+
+function checkScreen({ events, before }: Run, { bands, arrows, captions, lanes, marks }: Drawing): void {
+  const wins = events.flatMap((one) => (one.kind === "role" && one.to === "leader" ? one : []));
+  for (const { fold } of bands) {
+    const [first = 0, last = 0] = fold.failed?.terms ?? [];
+    assert.ok(!wins.some(({ term }) => first <= term && term <= last), `terms ${first}–${last} had a winner`);
+    assert.ok(!wins.some(({ at }) => fold.bandStart < at && at < fold.bandEnd), "a band hides a win");
+  }
+  for (const drawn of arrows) {
+    const { arrow, y2 } = drawn;
+    for (const label of captions.filter(({ isFilled }) => !isFilled))
+      assert.ok(hiddenBy(label, drawn) < 0.9 * lengthOf(drawn), `"${label.text}" hides an arrow`);
+    if (arrow.part < 1) assert.ok(!lanes.some(({ y }) => Math.abs(y - y2) < 5), "a lost message ends on a lane");
+  }
+  for (const { mark } of marks.filter(({ mark }) => mark.kind === "caughtUp")) {
+    const state = before.get(mark.event) as State;
+    const [was, is] = [state, reduce(state, mark.event)].map(({ servers }) =>
+      servers.find(({ server }) => server === mark.lane),
+    );
+    const committed = Math.max(...state.servers.map(({ commitIndex }) => commitIndex));
+    assert.ok(was && is && lastIndex(was) < committed && lastIndex(is) > lastIndex(was), "it wasn't behind");
+  }
+}
+
+test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
+  const go = spawn("go", ["run", "../internal/testkit/storyfacts", "-remote"], { stdio: ["pipe", "pipe", "inherit"] });
+  t.after(() => go.stdin.end());
+  const replies = createInterface({ input: go.stdout })[Symbol.asyncIterator]();
+  const ask: Ask = async (request) => {
+    go.stdin.write(`${JSON.stringify(request)}\n`);
+    return JSON.parse((await replies.next()).value);
+  };
+  const { SWEEP_RUNS = "3", SWEEP_SEED = "1" } = process.env;
+
+  for (const [name, script] of Object.entries(scripts)) {
+    for (let seed = Number(SWEEP_SEED); seed < Number(SWEEP_SEED) + Number(SWEEP_RUNS); seed++) {
+      await t.test(`${name}, seed ${seed}`, async () => {
+        const run = new Run(ask, (await ask({ seed, servers: 5, keyframe: true })).state);
+        await run.do(undefined, 1000);
+        await script(run);
+        const screens = run.screens();
+        for (const screen of screens) checkScreen(run, screen);
+        const drawn = screens.flatMap(({ arrows }) => arrows.map(({ arrow }) => arrow.election));
+        for (const win of run.events) {
+          if (win.kind !== "role" || win.to !== "leader") continue;
+          const isDrawn = drawn.some((one) => one?.server === win.server && one.term === win.term);
+          assert.ok(isDrawn, `the election of term ${win.term} is missing`);
+        }
+        const { position } = run.chart.folds.axis(run.state.now);
+        for (let at = 0; at < run.state.now; at += 997) assert.ok(position(at) < position(at + 997), `at ${at}`);
+      });
+    }
+  }
+});
