@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+
+	"raftplayground/internal/store/storeerr"
 )
 
 // Errors of CopyTo that leave the destination unchanged.
@@ -38,6 +40,7 @@ func (r *Register) CopyTo(ctx context.Context, to *Register, name string) error 
 		return ErrGone
 	}
 	switch there, err := to.get(ctx, name); {
+	case errors.Is(err, storeerr.ErrDamaged): // any readable version is better
 	case err != nil:
 		return err
 	case there == nil:

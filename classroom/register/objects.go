@@ -90,7 +90,7 @@ func (s objects) get(ctx context.Context, name string) (object, []byte, error) {
 			return o, nil, err
 		}
 		if o.seq == incomplete {
-			return o, nil, storeerr.Unavailable(errors.New("its chunks are missing or damaged"))
+			return o, nil, fmt.Errorf("%w: its chunks are missing or changed", storeerr.ErrDamaged)
 		}
 		var data []byte
 		err = leaderread.Each(ctx, s.js, objectStream, chunkSubjects+o.NUID, func(m *jetstream.RawStreamMsg) error {

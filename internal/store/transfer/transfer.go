@@ -80,7 +80,7 @@ func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err
 	switch {
 	case c.failures > 0:
 		return r, fmt.Errorf("%d of the records couldn't be copied; the log says why", c.failures)
-	case r.Clusters.Failed+r.Records.Failed > 0:
+	case r.Clusters.Failed+r.Classes.Failed+r.Records.Failed > 0:
 		return r, ErrDamaged
 	}
 	return r, nil
@@ -156,6 +156,9 @@ func (c *copier) classes(ctx context.Context, counts *Counts) error {
 			result, err = newer, nil
 		case errors.Is(err, register.ErrGone):
 			result, err = skipped, nil
+		case errors.Is(err, storeerr.ErrDamaged): // at the source, because a damaged destination is replaced
+			c.noteDamage("class "+name, "is damaged")
+			result, err = damaged, nil
 		}
 		c.count(counts, slog.String("class", name), result, err)
 	})

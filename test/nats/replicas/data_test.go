@@ -78,9 +78,10 @@ func TestDamageInNATS(t *testing.T) {
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
 	before := serveDir(t, dir)
 	before.openClass("first-student")
+	before.openClass("second-student") // its cluster stays intact
 	before.stop()
 	url := "nats://" + cluster.StartSingle(t, nil).Address()
-	copyData(t, "import", dir, url, "clusters: 1 copied")
+	copyData(t, "import", dir, url, "clusters: 2 copied")
 	runData(t, []string{"backup", "-cluster", url, archive}, "complete")
 
 	conn, err := nats.Connect(url)
@@ -93,12 +94,18 @@ func TestDamageInNATS(t *testing.T) {
 	if _, err := conn.Request("playground.journal."+name+".log", []byte("noise"), time.Minute); err != nil {
 		t.Fatal(err)
 	}
+	classes, _ := filepath.Glob(filepath.Join(dir, "classes", "*.class")) // the pattern is valid
+	class := strings.TrimSuffix(filepath.Base(classes[0]), ".class")
+	if _, err := conn.Request("$JS.API.STREAM.PURGE.OBJ_playground-classes", []byte(`{"filter":"$O.playground-classes.C.>"}`), time.Minute); err != nil {
+		t.Fatal(err)
+	}
 	r := background(t, nil, "data", "backup", "-cluster", url, archive)
-	if <-r.done; r.cmd.ProcessState.ExitCode() != 1 || !strings.Contains(r.log.String(), name) || !strings.Contains(r.log.String(), "backup-damaged-1.tar.gz") {
+	if <-r.done; r.cmd.ProcessState.ExitCode() != 1 || !strings.Contains(r.log.String(), name) ||
+		!strings.Contains(r.log.String(), "class "+class+": is damaged") || !strings.Contains(r.log.String(), "backup-damaged-1.tar.gz") {
 		t.Errorf("%v: %s", r.cmd.ProcessState, r.log.String())
 	}
-	runData(t, []string{"restore", "-cluster", url, archive}, "Restored: 1 cluster")
-	runData(t, []string{"backup", "-cluster", url, archive}, "complete. Clusters: 1")
+	runData(t, []string{"restore", "-cluster", url, archive}, "Restored: 1 cluster, 2 classes")
+	runData(t, []string{"backup", "-cluster", url, archive}, "complete. Clusters: 2", "classes: 2")
 }
 
 // Clusters, links and classes move from a directory into NATS and out again, and their URLs keep working.
