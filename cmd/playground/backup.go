@@ -123,7 +123,7 @@ func giveUp(o dataOptions) string {
 	if o.cluster != "" {
 		return "If no backup has it, purge it from NATS, as docs/operating/scaling.md describes."
 	}
-	return "If no backup has it, stop the server and delete the files, for an assignment also its students'. " +
+	return "If no backup has it, stop the server and delete the files. If you delete an assignment, also delete its students' files. " +
 		`For a student's record, the teacher uses "Replace a lost link" instead.`
 }
 

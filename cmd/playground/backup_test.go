@@ -153,3 +153,16 @@ func TestARestoreSaysThatADeletedStudentStaysDeleted(t *testing.T) {
 		t.Error("a second server doesn't show the student")
 	}
 }
+
+func TestARestoreNamesAClassThatWasLostBeforeTheBackup(t *testing.T) {
+	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join(newestFixture, "data"))); err != nil {
+		t.Fatal(err)
+	}
+	classes, _ := filepath.Glob(filepath.Join(dir, "classes", "*.class")) // the pattern is valid
+	write(t, classes[0], "")
+	startChild(t, dir).end() // which sets the class aside
+	lost := filepath.Base(classes[0])
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, lost)
+	playground(t, nil, "data", "restore", "-data", t.TempDir(), archive).want(t, exitOK, lost)
+}

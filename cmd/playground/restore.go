@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
+	"slices"
 	"strings"
 
 	"raftplayground/internal/store/disk"
@@ -50,9 +51,9 @@ func restore(ctx context.Context, o dataOptions, stdout, stderr io.Writer) (exit
 		return failed(stderr, fmt.Errorf("%w; with -cluster, set TMPDIR to a writable directory", err))
 	}
 	defer os.RemoveAll(unpacked)
-	var unusable []transfer.Damage
+	var unusable, lost []transfer.Damage
 	if err = transfer.Unpack(ctx, archive, unpacked); err == nil {
-		unusable, err = transfer.DropDamaged(ctx, unpacked)
+		unusable, lost, err = transfer.DropDamaged(ctx, unpacked)
 	}
 	if err != nil {
 		return failed(stderr, fmt.Errorf("nothing was restored: %w", err))
@@ -83,7 +84,7 @@ func restore(ctx context.Context, o dataOptions, stdout, stderr io.Writer) (exit
 		return copyFailed(stderr, err)
 	}
 	printRepair(stdout, repair)
-	if all := append(unusable, report.Damaged...); len(all) > 0 {
+	if all := slices.Concat(unusable, lost, report.Damaged); len(all) > 0 {
 		printDamage(stderr, "playground: the backup has no usable copy of these, but everything else was restored:", all)
 		fmt.Fprintln(stderr, "To get them back, also restore a backup from before the damage.")
 	}

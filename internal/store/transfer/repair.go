@@ -18,8 +18,9 @@ import (
 // DamagedDir is the subdirectory of a data directory for the files that a restore has replaced. Backups leave it out.
 const DamagedDir = "damaged"
 
-// DropDamaged deletes the unusable files of an unpacked backup, and returns them.
-func DropDamaged(ctx context.Context, unpacked string) (dropped []Damage, err error) {
+// DropDamaged deletes the unusable files of an unpacked backup, and returns them. It also returns the classes and records that
+// were already lost when the backup was made. Copy reports such clusters.
+func DropDamaged(ctx context.Context, unpacked string) (dropped, lost []Damage, err error) {
 	all, err := Inspect(ctx, os.DirFS(unpacked))
 	for _, d := range all {
 		if d.corrupt {
@@ -28,9 +29,11 @@ func DropDamaged(ctx context.Context, unpacked string) (dropped []Damage, err er
 			for _, name := range files {
 				err = errors.Join(err, disk.Remove(filepath.Join(unpacked, name)))
 			}
+		} else if strings.HasPrefix(d.original, ClassesDir+"/") || strings.HasPrefix(d.original, RecordsDir+"/") {
+			lost = append(lost, d)
 		}
 	}
-	return dropped, err
+	return dropped, lost, err
 }
 
 // A Repair is what SetAside has done.
