@@ -162,3 +162,23 @@ test("large text is as large on the wall at every resolution, and the logs get t
     assert.ok(ring && table && table.height > ring.height, `${height}p: the ring has more room than the logs`);
   }
 });
+
+test("a second device opens on the class's card, and either device turns the cards", async ({ program, visit }) => {
+  const body = new URLSearchParams({ lesson: "one-lecture", step: "election" });
+  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
+  const lectern = (await visit(url, { reducedMotion: "reduce" })).page;
+  const shows = (page: typeof lectern, n: number): Promise<void> =>
+    page.locator(`pg-player[data-spot="election card/${n}/0"]:not([data-busy])`).waitFor();
+  await shows(lectern, 0);
+  await lectern.keyboard.press("PageDown");
+  await shows(lectern, 1);
+
+  const laptop = (await visit(url, { reducedMotion: "reduce" })).page;
+  await shows(laptop, 1);
+  await laptop.keyboard.press("PageDown");
+  await shows(lectern, 2);
+  await lectern.reload();
+  await shows(lectern, 2);
+  await lectern.keyboard.press("PageUp");
+  await shows(laptop, 1);
+});

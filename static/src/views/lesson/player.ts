@@ -18,6 +18,7 @@ import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
 import { plotOf } from "../../lesson/plots";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
+import { presented, presenting } from "../../lesson/presenter";
 import { of, told } from "../../lesson/progress";
 import { Review, trailToQuestion } from "../../lesson/review";
 import type { Source } from "../../lesson/saver";
@@ -68,7 +69,12 @@ export class Player extends PlayerBase {
   #version = "";
   /** The last card that viewers were told of. */
   #announced = "";
+  /** Whether another of the teacher's devices presents the class. This page then shows its card, and sends nothing. */
+  #isPassive = false;
+  /** The last card that the server reported. */
+  #heard: string | undefined;
   #isConnected = false;
+  #courseWhileOffline: Course | undefined;
   /** What waits for the connection to open, or to end for good. */
   readonly #waiting: (() => void)[] = [];
   #backedUp = "";
@@ -92,6 +98,8 @@ export class Player extends PlayerBase {
   override connectedCallback(): void {
     super.connectedCallback();
     document.addEventListener(intentEvent, (event) => this.#intercept(event), { capture: true });
+    for (const type of ["pointerdown", "click", "keydown"])
+      addEventListener(type, () => this.#startPresenting(), { capture: true });
     for (const type of ["click", "keydown"])
       document.addEventListener(type, (event) => this.#answerWith(event), { capture: true });
     keep("picks", () => [...this.#picks]);
@@ -115,7 +123,7 @@ export class Player extends PlayerBase {
     super.draw(model);
     followFigure(model);
     this.#followConnection(model);
-    if (model.control && model.status === "open" && !this.#leaving) this.#playthrough?.update();
+    if (model.control && model.status === "open" && !this.#leaving && !this.#isPassive) this.#playthrough?.update();
   }
 
   protected override inputs({
@@ -254,10 +262,10 @@ export class Player extends PlayerBase {
         changed: (shown) => this.update(shown),
       });
     const version = `${step.id} ${step.print}`;
+    const isOpening = this.#version === "";
     if (version !== this.#version) {
       const kept = takeKept<Kept>("lesson");
-      const stored =
-        this.#version === "" ? unpackTrail(kept?.trail ?? recall(trailKey(lesson)), here(), version, deck) : [];
+      const stored = isOpening ? unpackTrail(kept?.trail ?? recall(trailKey(lesson)), here(), version, deck) : [];
       if (this.#review.current?.step.id !== step.id) this.#review.stop();
       const isReview = this.#review.current !== undefined;
       const saved = isReview ? trailToQuestion(deck) : stored;
@@ -282,6 +290,7 @@ export class Player extends PlayerBase {
       this.#leaving = false;
       this.#playthrough = new Playthrough(step, deck, frame, host, saved);
     }
+    if (isTeachersPage()) this.#followPresenter(course, isOpening);
     // Stars count only for the learner's own moves, so they are saved with the score card.
     const earned =
       this.#playthrough?.spot.kind === "score" && !this.#playthrough.showsSolution ? (course.here ?? []) : [];
@@ -292,6 +301,31 @@ export class Player extends PlayerBase {
     this.saver.follow(step.id, reached, course.here?.join());
     const showsStudent = room?.role === "teacher" && room.shown !== "teacher";
     if (status === "open" && !this.#leaving && !showsStudent && !isExported()) this.#backUp(lesson, step);
+  }
+
+  #followPresenter({ card }: Course, isOpening: boolean): void {
+    const { spot, left, by } = presented(card);
+    // Frames repeat the previous presenter's card until this page's announcement has arrived.
+    if (card !== this.#heard && by !== undefined) this.#isPassive = by === "another tab";
+    this.#heard = card;
+    const knowsTheCard = by === "this tab" && (this.#playthrough?.trail.length ?? 0) > 1;
+    if (!this.#isPassive && (!isOpening || knowsTheCard)) return;
+    this.#playthrough?.join(spot, left);
+    const attempts = spot?.kind === "card" ? this.#attemptsAt(spot) : undefined;
+    if (attempts !== undefined) attempts.state = spot?.kind === "card" && spot.pressed ? "shown" : "open";
+  }
+
+  #startPresenting(): void {
+    if (!this.#isPassive || this.model?.course === undefined || !this.model.control) return;
+    this.#followPresenter(this.model.course, false);
+    this.#isPassive = false;
+    this.#announced = "";
+    this.#changed();
+  }
+
+  #announce(card: string): Promise<boolean | undefined> {
+    const last = this.#playthrough?.trail.slice(-1)[0]?.spot;
+    return this.#request({ do: "card", card: isTeachersPage() ? presenting(card, last) : card });
   }
 
   /** Notes how to restart the step for the same learner, once the server has named them. */
@@ -545,12 +579,15 @@ export class Player extends PlayerBase {
     return new Promise((done) => this.raise({ kind: "request", command, done }));
   }
 
-  #followConnection({ status, control }: Model): void {
-    const isBack = status === "open" && !this.#isConnected;
-    this.#isConnected = status === "open";
+  #followConnection({ status, control, course }: Model): void {
+    if (status !== "open") [this.#isConnected, this.#courseWhileOffline] = [false, course];
+    // Another device may have taken over in the meantime, which only the next frame tells.
+    const isBack =
+      status === "open" && !this.#isConnected && !(isTeachersPage() && course === this.#courseWhileOffline);
+    this.#isConnected ||= isBack;
     // The class may have missed a card.
-    if (isBack && control && !this.#leaving && this.#announced !== "")
-      void this.#request({ do: "card", card: this.#announced });
+    if (isBack && control && !this.#leaving && !this.#isPassive && this.#announced !== "")
+      void this.#announce(this.#announced);
     if (status === "open" || status === "ended") for (const resume of this.#waiting.splice(0)) resume();
   }
 
@@ -558,7 +595,7 @@ export class Player extends PlayerBase {
   async #resync(): Promise<boolean> {
     const play = this.#playthrough;
     while (play !== undefined && play === this.#playthrough && this.model?.status !== "ended") {
-      const reply = await this.#request({ do: "card", card: this.#nameForViewers(play.spot) });
+      const reply = await this.#announce(this.#nameForViewers(play.spot));
       if (reply !== undefined) return play === this.#playthrough;
       await new Promise<void>((resume) => this.#waiting.push(resume));
     }
@@ -570,7 +607,7 @@ export class Player extends PlayerBase {
     const { lesson } = this;
     if (play === undefined || lesson === undefined) return;
     const card = this.#nameForViewers(play.spot);
-    if (card !== this.#announced && !play.isBusy) {
+    if (card !== this.#announced && !play.isBusy && !this.#isPassive) {
       if (this.#announced !== "" && this.cover?.kind === "hint") this.cover = undefined;
       this.#announced = card;
       remember(trailKey(lesson), packTrail(here(), this.#version, play.trail));
@@ -581,7 +618,7 @@ export class Player extends PlayerBase {
       else keepCluster(lesson.name);
       const place = { path: here(), step: this.dataset["step"] ?? "", reached: told(this.progress, lesson.name) };
       keepPlace(lesson.name, startedBy, forgets ? undefined : place);
-      void this.#request({ do: "card", card });
+      void this.#announce(card);
     }
     this.again();
   }
@@ -657,6 +694,10 @@ function classFace(spot: Spot, context: StepContext): Face {
 /** Whether this is a class's page that hasn't heard from the class yet. An answer wouldn't reach the poll. */
 function awaitsClass({ room }: Model): boolean {
   return room === undefined && document.querySelector("pg-class") !== null;
+}
+
+function isTeachersPage(): boolean {
+  return here().startsWith("/teach/");
 }
 
 function trailKey({ name }: Lesson): string {
