@@ -6,7 +6,7 @@ import type { Translator } from "../../words/i18n";
 import { settingName } from "../../words/setting-name";
 import { settingValue } from "../../words/story";
 import { spoken } from "../ring/message-label";
-import { family, glyphOf, isReply, kindOf } from "../shared/glyph";
+import { entryCount, family, glyphOf, isReply, kindOf } from "../shared/glyph";
 import { ArrowRoom, captionHeight, type Spot, spotsFor } from "./arrow-room";
 import type { Mark } from "./chart";
 import type { Fan } from "./fans";
@@ -121,7 +121,9 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
       ({ bar, y }) => y === candidate && bar.start <= fan.start && fan.start <= bar.end,
     );
     const word = family(glyph) === "vote" && isContested ? "" : wordOf(fan, words);
-    if (word === "") continue;
+    // A backlog that is lost again with each write would bury the write's own label.
+    const isBacklog = entryCount(fan.message) > 1 && arrows.every(({ arrow }) => arrow.fate === "lost");
+    if (word === "" || isBacklog) continue;
     const text = fan.peers.length > 1 ? `${word} ×${fan.peers.length}` : word;
     const color = kindOf(glyph) === "refusal" ? "danger" : familyColors[family(glyph)];
     place({ text, color, isFilled: false, since: arrows[0]?.x1 ?? 0 }, (width) =>
@@ -131,9 +133,9 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
   return placed;
 }
 
-/** The lane's own look shows these too. */
+/** The lane's own look shows these too, or they follow from another result at the same instant. */
 function isSideEffect({ mark }: DrawnMark): boolean {
-  return mark.kind === "stepDown" || mark.kind === "timeout";
+  return mark.kind === "stepDown" || mark.kind === "timeout" || mark.kind === "caughtUp";
 }
 
 export const familyColors = { vote: "candidate", append: "leader", client: "client" } as const;

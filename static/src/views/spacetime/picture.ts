@@ -177,7 +177,7 @@ function lanesOf({ servers, clients }: Pick<Chart, "servers" | "clients">, heigh
   return names.map((lane, i) => ({ ...lane, y: Math.round(head + (i + 0.5) * apart) }));
 }
 
-/** Across a band of failed elections, each server has one bar. */
+/** Across a band of failed elections, each server has one bar, without a term. */
 function barsOf(chart: Chart, stretches: readonly Stretch[], storms: readonly Fold[], x: X, lanes: Y): readonly DrawnBar[] {
   const drawn: DrawnBar[] = [];
   for (const [server, bars] of chart.bars) {
@@ -191,7 +191,7 @@ function barsOf(chart: Chart, stretches: readonly Stretch[], storms: readonly Fo
       const [failed, next] = [storms[i]?.failed, stretches[i + 1]?.[0]];
       if (before === undefined || failed === undefined || next === undefined) continue;
       const look = !failed.servers.includes(server) ? before.look : failed.terms ? "candidate" : "preCandidate";
-      drawn.push({ bar: { start: Math.min(before.start, end), end: next, look, term: before.term }, y, x1: x(end), x2: x(next), newTerm: false });
+      drawn.push({ bar: { start: end, end: next, look, term: 0 }, y, x1: x(end), x2: x(next), newTerm: false });
     }
   }
   return drawn;

@@ -87,6 +87,15 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     assert.deepEqual([count(last, /^entries 2–\d$/), count(last, /^caught up$/)], [1, 1], String(last?.texts));
     assert.ok(!last?.lanes.some(({ kind }) => kind === "client"), "an idle client has no lane");
   },
+  async overwrite(run) {
+    const old = run.leader;
+    await run.do({ do: "partition", groups: [[old]] }, 10);
+    await run.do({ ...write(1), to: old, pinned: true } as Command, 1500);
+    await run.do({ ...write(2), to: run.leader } as Command, 300);
+    await run.do({ do: "healAll" }, 300);
+    const last = run.screens().at(-1);
+    assert.deepEqual([count(last, /^x=1 overwritten$/), count(last, /^caught up$/)], [1, 1], String(last?.texts));
+  },
   async storm(run) {
     await run.do({ do: "network", latency: 400_000 }, 6000);
     const last = run.screens().at(-1);
