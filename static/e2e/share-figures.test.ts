@@ -61,7 +61,7 @@ test("Share saves a figure and the logs", async (stage) => {
   assert.doesNotMatch(logs.bytes.toString(), />no-op</, "only the legend names a sliver");
 
   await dialog.getByLabel(words("ui.share.figure")).check();
-  const figure = await saved(dialog.getByRole("button", { name: "Download HTML" }));
+  const figure = await saved(dialog.getByRole("button", { name: words("ui.share.figure.download") }));
   assert.equal(figure.name, "raft-figure.html");
   assert.match(figure.bytes.toString(), /<script id="payload"/);
 });

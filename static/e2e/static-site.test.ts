@@ -276,8 +276,10 @@ test("static exports", async (t) => {
       }
       await dialog.locator("[data-act=embed]").click();
       await dialog.locator("[name=target]").selectOption("html");
-      const megabytes = Math.round(Number(await page.evaluate("raftSite.bytes")) / 1e6);
-      await dialog.getByRole("note").getByText(`about ${megabytes} MB`).waitFor();
+      const stated = Number(/about (\d+)\sMB/.exec(await dialog.getByRole("note").innerText())?.[1]) * 1e6;
+      // The tests' engine is compressed less than a release's.
+      const ratio = Number(await page.evaluate("raftSite.bytes")) / stated;
+      assert.ok(ratio > 1 && ratio < 1.3, `the engine has ${ratio} times the stated size`);
 
       await visiting(browser, { offline: true }, async (reader) => {
         await reader.goto(pathToFileURL(figure).href);

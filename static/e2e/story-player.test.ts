@@ -186,7 +186,7 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   await page.locator("pg-share [name=target]").selectOption("html");
   await paging.locator(".try").waitFor();
   await tab("export");
-  await page.getByRole("button", { name: "Download HTML" }).waitFor();
+  await page.getByRole("button", { name: words("ui.share.figure.download") }).waitFor();
   await page.keyboard.press("Escape");
   await page.waitForURL(/\/teaching$/);
 

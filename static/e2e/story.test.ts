@@ -131,7 +131,7 @@ test("an edited figure is offered on the original's page, and its file opens for
   await page.locator("pg-share [data-copy=story]:enabled").waitFor();
   const title = "第七周: </script> votes";
   await page.locator("pg-share [name=title]").fill(title);
-  const download = page.getByRole("button", { name: "Download HTML" });
+  const download = page.getByRole("button", { name: words("ui.share.figure.download") });
   const [file] = await Promise.all([page.waitForEvent("download"), download.click()]);
   assert.equal(file.suggestedFilename(), "第七周-script-votes.html");
 

@@ -14,15 +14,15 @@ import { pagePreview, pageTheme } from "./preview";
 import { StepGoals } from "./step-goals";
 import { type Stretch, StretchLine } from "./stretch";
 
-/** What More offers, by the name of its file: the key of its texts. */
+/** What More offers, by the name of its file: what it is called, and what it is for. */
 const others = {
-  story: "ui.share.file.story",
-  step: "ui.lessonStep",
-  scenario: "ui.share.file.scenario",
-  events: "ui.share.file.events",
-  "sequence.mmd": "ui.share.file.mermaid",
-  "shiviz.log": "ui.share.file.shiviz",
-  "porcupine.html": "ui.share.file.porcupine",
+  story: ["ui.share.file.story", "ui.share.file.story.use"],
+  step: ["ui.lessonStep", "ui.lessonStep.use"],
+  scenario: ["ui.share.file.scenario", "ui.share.file.scenario.use"],
+  events: ["ui.share.file.events", "ui.share.file.events.use"],
+  "sequence.mmd": ["ui.share.file.mermaid", "ui.share.file.mermaid.use"],
+  "shiviz.log": ["ui.share.file.shiviz", "ui.share.file.shiviz.use"],
+  "porcupine.html": ["ui.share.file.porcupine", "ui.share.file.porcupine.use"],
 } as const;
 
 const formatNames = { png: "PNG", svg: "SVG", gif: "GIF", webm: "WebM" } as const;
@@ -116,8 +116,8 @@ export class DownloadTab {
           ? goal?.path && `${base}/${goal.path}`
           : fileUrl(base, other, range, heartbeats);
     const choices = html`
-      <div class="fields">${this.#pick(host, "other", t("ui.share.what"), Object.keys(others) as Choices["other"][], (one) => t(others[one]))}</div>
-      <p class="hint">${t(`${others[other]}.use`)}</p>
+      <div class="fields">${this.#pick(host, "other", t("ui.share.what"), Object.keys(others) as Choices["other"][], (one) => t(others[one][0]))}</div>
+      <p class="hint">${t(others[other][1])}</p>
       ${other === "story" || other === "scenario" || other === "events" ? nothing : this.#rangeField(host)}
       ${other === "sequence.mmd" || other === "shiviz.log" ? this.#checkbox(host, "heartbeats") : goal?.field}
     `;
@@ -186,7 +186,7 @@ function figure(host: Host): Pane {
 }
 
 export function figureAction(host: Host): Action {
-  const label = host.model.words.t("ui.share.download", { format: "HTML" });
+  const label = host.model.words.t("ui.share.figure.download");
   return downloading(host, label, storyUrl("/figure.html", host.story, "&download=1"), host.story?.figure);
 }
 

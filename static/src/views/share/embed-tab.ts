@@ -104,7 +104,7 @@ export class EmbedTab {
       if (result === "saved") this.#saved = url;
       host.report(result);
     };
-    const file = { label: t("ui.share.download", { format: "HTML" }), press };
+    const file = { label: t("ui.share.figure.download"), press };
     const actions = this.#saved === url ? [copy, file] : [file, copy];
     return { choices, preview: pagePreview(srcOf(shown) + filePreviewFragment, words), actions };
   }
