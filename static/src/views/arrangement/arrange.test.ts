@@ -103,7 +103,13 @@ test("the card and the ring get their room first, however long the logs are", ()
 test("large text gives a screen with twice the resolution the same picture", () => {
   for (const { situation, arrangement, about } of sweep.filter(({ situation }) => situation.isLargeText)) {
     const { width, height, windowHeight = height } = situation;
-    const sharp = arrange({ ...situation, width: 2 * width, height: 2 * height, windowHeight: 2 * windowHeight, screen: 2 });
+    const sharp = arrange({
+      ...situation,
+      width: 2 * width,
+      height: 2 * height,
+      windowHeight: 2 * windowHeight,
+      screen: 2,
+    });
     const sizes = ({ card, zoom, boxes }: Arrangement) => [card, zoom, ...Object.values(boxes).flatMap(Object.values)];
     assert.deepEqual(
       sizes(sharp),
