@@ -193,12 +193,13 @@ func TestTheTeacherPicksTheRostersIDColumn(t *testing.T) {
 	const file = "Name,Email,Phone,UID,Section,Notes\nAnn,ann@example.edu,555-0101,905-123-401,1A,private\n"
 	h.redirect(h.uploadRoster(file))
 	wantInCanvas("Ann,,,ann@example.edu,1A,0")
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.roster.pick.notice")
 	uid := h.find(h.results, `<option value="([^"]*)">UID \(for example, 905-123-401\)`)
 	h.wantText(h.submit(h.results+"/roster", "column", "ZIP"), http.StatusUnprocessableEntity, "ui.assignment.roster.outdated")
 	h.redirect(h.submit(h.results+"/roster", "column", uid))
 	h.redirect(h.submit(h.link, "name", "Ann", "identifier", "905123401"))
 	wantInCanvas("Ann,,905-123-401,ann@example.edu,1A,0")
-	if page := h.get(h.results).body; strings.Contains(page, "555-0101") {
+	if page := h.get(h.results).body; strings.Contains(page, "555-0101") || strings.Contains(page, "#roster-columns") {
 		t.Error("the question outlasts its answer")
 	}
 
