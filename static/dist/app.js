@@ -1,1 +1,1 @@
-import{fd as r,ld as a,md as t}from"./chunk-LA5ROJHA.js";await a();t(r());
+import{od as r,ud as a,vd as t}from"./chunk-MU54BYGJ.js";await a();t(r());
