@@ -94,7 +94,7 @@ function followUps(state: State): readonly (Command | undefined)[] {
   ];
 }
 
-function faultOf({ facts, lines, point }: ToldStory, acted: Micros): string | undefined {
+function faultOf({ facts, lines, point, tally }: ToldStory, acted: Micros): string | undefined {
   const shapes = lines.map(({ text }) => text.replace(/S\d((, | and )S\d)*/g, "S"));
   if (new Set(shapes).size < shapes.length) return "a sentence appears twice";
   const action = facts.lines.find(({ isDeed, event }) => isDeed && event.at === acted);
@@ -105,7 +105,10 @@ function faultOf({ facts, lines, point }: ToldStory, acted: Micros): string | un
   const [request] = action.requests ?? [];
   const claims = [facts.headline, ...facts.lines.filter(({ isDeed }) => !isDeed), ...facts.remarks];
   const isTold = claims.some(({ requests }) => requests?.some(({ id }) => id === request?.id));
-  return request && !isTold ? "nothing says what became of the request" : undefined;
+  if (request && !isTold) return "nothing says what became of the request";
+  // A phone shows no lines.
+  const isOpen = request && tally && facts.remarks.some(({ kind, requests }) => requests && kind !== "stored");
+  return isOpen && !facts.headline.requests ? "the headline omits a stuck request" : undefined;
 }
 
 function textOf({ title, lines, point, tally = "" }: ToldStory): string {

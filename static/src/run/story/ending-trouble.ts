@@ -28,11 +28,11 @@ export function recurring(plot: Plot, state: State, leader: Server | undefined):
   const results = resultsOf(plot);
   const fate = lapsed(plot, leader) ?? workload(plot) ?? fateOf(plot, state, actions[0]?.event.at ?? 0, results);
   const took = Math.max(1, Math.ceil((state.now - (plot.acted ?? 0)) / tallyStep)) * tallyStep;
-  const ending = end(
-    (headline.kind === "noWinner" && stuck(plot)) || headline,
-    causeOf(plot, state, headline.kind, leader),
-    fate,
-  );
+  const request = stuck(plot);
+  const cause = causeOf(plot, state, headline.kind, leader);
+  // What keeps a leader in place doesn't explain why a request is stuck.
+  const remarks = request && headline.leader ? [fate, cause] : [cause, fate];
+  const ending = end(request ?? headline, ...remarks);
   return {
     ...surprise(ending, headline.leader === undefined),
     brief: { lines: [...actions, ...results], tally: { took, timeouts: plot.timeouts, wins: plot.wins } },
