@@ -31,7 +31,7 @@ const stated: Partial<Record<Headline, RegExp>> = {
 
 export function captionOf(past: Past, from: Micros, until: Micros, words: Translator): Caption {
   const tellAt = (at: Micros): ToldStory => storyteller(words, true)(past, past.reached(at), past.stateAt(at));
-  const { facts, title, lines, point } = tellAt(until);
+  const { facts, title, lines, point, tally } = tellAt(until);
   const factOf = (line: ToldLine): Line | undefined => facts.lines[lines.indexOf(line)];
   const deeds = facts.lines.filter(({ isDeed }) => isDeed);
   const acts = deeds.filter(({ event }) => event.at >= from);
@@ -63,7 +63,9 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const told = (...some: readonly (ToldLine | undefined)[]): string =>
     joined(lines.filter((one) => some.includes(one)).map(({ text }) => text));
   // The turns are the last to go.
+  const count = tally ? words.t("ui.chapters.headline", { title: tally }) : "";
   const versions = [
+    { action, headline, detail: joined([told(...untold, stepDown, detail), count]) },
     { action, headline, detail: told(...untold, stepDown, detail) },
     { action, headline, detail: told(...untold, detail) },
     { action, headline, detail: told(...untold) },

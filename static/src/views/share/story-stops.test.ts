@@ -82,3 +82,8 @@ test("a second crash doesn't repeat the first", () => {
   const crashes = ["S1", "S2"].map((server, i) => ({ at: 1_000_000 + 20_000 * i, do: "crash", server }));
   assertTells(captionsOf(2, crashes, 1_100_000), [/^S3 is the leader/, /^S1 crashed\. S3/, /^S2 crashed\. S3/]);
 });
+
+test("a story of a storm says how many leaders there were", () => {
+  const captions = captionsOf(2, [{ at: 1_000_000, do: "network", loss: 0.6 }], 4_000_000);
+  assert.match(captions.join("\n"), /\d+ timeouts, \d+ new leaders?\./);
+});
