@@ -168,3 +168,15 @@ func TestImagesMarkAnOverwrittenEntryUntilTheNextAction(t *testing.T) {
 		}
 	}
 }
+
+func TestImagesKeepTheLogsWhenTheOnlyWriteIsOverwritten(t *testing.T) {
+	s := newDefaultSite(t)
+	made := s.create(`{"scenario":{"version":1,"seed":2,"until":1500000,"actions":[
+		{"at":500000,"do":"partition","groups":[["S3"],["S1","S2","S4","S5"]]},
+		{"at":510000,"do":"write","to":"S3","key":"x","value":"1","pinned":true},{"at":1200000,"do":"healAll"}]}}`)
+	for _, image := range []string{"stage.svg", "film.svg?from=1100000"} {
+		if a := s.get("/s/" + made.ID + "/" + image); !strings.Contains(a.body, ">x=1 was overwritten on S3<") {
+			t.Errorf("%s: status %d, and no mark", image, a.StatusCode)
+		}
+	}
+}

@@ -107,7 +107,8 @@ func (s *scene) server(i int) *sim.ServerState {
 }
 
 func (s *scene) hasTable() bool {
-	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state) || s.view.Outline != nil && s.view.Outline.isWritten
+	wasWritten := s.view.Earlier != nil && isWritten(s.view.Earlier) // the only write may just have been overwritten
+	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state) || wasWritten || s.view.Outline != nil && s.view.Outline.isWritten
 }
 
 // legendItems explains what has been drawn, and nothing else.
