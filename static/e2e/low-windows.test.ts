@@ -107,6 +107,7 @@ test("manual mode leaves room for nextIndex, and for the terms in Logs", async (
   await v.page.getByTestId("message").waitFor();
   await v.page.locator("pg-inspector .choice").getByText(sent.from).click();
   await inView(v.page, ".peers tr:last-child td");
+  assert.match(await v.page.locator("pg-inspector h2").first().innerText(), /leader · term 1$/);
   assert.match(await v.page.locator(".logs td[data-type]").first().innerText(), /T1|term 1/);
   assert.equal(await v.page.locator("pg-narration").getByText("Manual mode is on").count(), 1);
 });

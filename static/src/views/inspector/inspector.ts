@@ -86,12 +86,12 @@ export class Inspector extends View {
     const changes = changedNames(rows, server, marked);
     const standingChanged = marked.has("role") || marked.has("status");
     return html`
-      <h2><span class="badge ${server.role} ${server.status}"></span>${server.server} · <span ?data-changed=${standingChanged}>${standing(server, model.state, words)}</span></h2>
+      <h2><span class="badge ${server.role} ${server.status}"></span>${server.server} · <span ?data-changed=${standingChanged}>${standing(server, model.state, words)}</span> · ${words.t("ui.ring.term", { term: server.currentTerm })}</h2>
       ${this.#actions(server, model)}
+      ${peers(server, marked, words)}
       <dl class="facts" @keydown=${rove}>
         ${rows.map(({ value, of }, i) => factRow(names[i], value, of.some((field) => marked.has(field))))}
       </dl>
-      ${peers(server, marked, words)}
       ${changes.length === 0 ? nothing : html`<p class="hint" data-testid="changed"><span class="mark" aria-hidden="true">◆</span> ${words.t("ui.inspector.changed", { names: changes.join(words.t("ui.separator")) })}</p>`}
       ${machine(server, marked, words)}
     `;
