@@ -11,7 +11,7 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** Who ran in vain, and for which terms. Pre-votes have no terms. */
+/** The candidates that lost, and their terms. Pre-votes have no terms. */
 export type Failed = {
   readonly servers: readonly ServerName[];
   readonly terms: readonly [first: number, last: number] | undefined;
@@ -130,7 +130,7 @@ export class Folds {
     this.#occupy(start, end);
   }
 
-  /** A term that has a winner leaves the bands of those who ran for it in vain. */
+  /** A term that has a winner is removed from the bands of the candidates that lost it. */
   won(at: Micros, term: number): void {
     this.#occupy(at, at);
     for (let i = countWhile(this.#closed, ({ end }) => end <= this.#lastWin); i < this.#closed.length; i++) {
