@@ -60,7 +60,7 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
   await shows(v, "latency", 300, 300);
   await v.stream.event("the latency", (e) => e.kind === "network");
   assert.deepEqual(changes(v), [{ do: "network", latency: 300_000, jitter: 0 }]);
-  await v.page.locator(".bench > .card", { hasText: "Latency: 300" }).waitFor();
+  await v.page.locator(".bench > .card", { hasText: "You set Latency to 300" }).waitFor();
   await v.act({ do: "speed", x: 2 });
   await v.page.waitForFunction((first) => {
     const servers = [...document.querySelectorAll<SVGElement>("pg-ring [data-server]")].map(({ dataset }) => dataset);
