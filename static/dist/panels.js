@@ -1,4 +1,4 @@
-import{$a as Ur,$c as Ve,Aa as Dr,Ac as Y,Ba as Br,Bb as to,Bc as at,Ca as Cn,Cb as no,Cc as ue,Da as ke,Db as De,Dc as Eo,Ea as j,Eb as ro,Ec as Oo,Fa as W,Fc as No,Ga as $e,Gc as Be,H as qe,Ha as S,Hb as oo,Hc as Fo,I as Rr,Ia as Pn,Ib as io,Ic as Io,J as be,Ja as nt,Jc as je,Kc as Lo,La as jr,Lc as On,M as Cr,Mb as so,Mc as lt,N as Pr,Na as Vr,Nb as ao,Oa as zr,Ob as de,Oc as dt,Pb as lo,Qa as Hr,Qb as uo,Rb as co,Sa as Wr,Sb as po,Sc as qo,Tb as mo,Ua as Kr,Ub as fo,Va as rt,Vb as ho,Wa as Ae,Xa as _r,Xc as Ao,Y as Er,Ya as Me,Yb as yo,Yc as B,Za as Gr,Zb as go,Zc as Do,_a as A,_b as bo,_c as ut,a as u,ac as wo,b as T,bc as En,bd as Bo,c as m,cb as Qr,cc as vo,dc as ko,ea as Or,ec as $o,ed as jo,f as Ie,fc as Mo,g as V,gb as Xr,gc as xo,h as z,hc as So,ic as To,ja as Rn,ka as Nr,kd as Vo,la as et,ld as zo,ma as Fr,mb as K,md as Te,nb as Jr,nd as Nn,oa as Ir,ob as Yr,p as ge,pa as ae,pb as ot,pc as oe,q as P,qa as tt,qb as F,qc as Ro,r as Le,ra as re,rb as xe,rc as Se,s as L,sa as Lr,t as Sr,ta as qr,tb as Zr,u as H,ua as X,uc as _,va as we,vc as it,w as Tr,wa as le,wc as Co,x as D,xa as ve,xc as J,ya as Ar,yc as st,za as I,zb as eo,zc as Po}from"./chunk-MU54BYGJ.js";function ct(r,e,t,n){return u`
+import{$a as Ur,$c as Ve,Aa as Dr,Ac as Y,Ba as Br,Bb as to,Bc as at,Ca as Cn,Cb as no,Cc as ue,Da as ke,Db as De,Dc as Eo,Ea as j,Eb as ro,Ec as Oo,Fa as W,Fc as No,Ga as $e,Gc as Be,H as qe,Ha as S,Hb as oo,Hc as Fo,I as Rr,Ia as Pn,Ib as io,Ic as Io,J as be,Ja as nt,Jc as je,Kc as Lo,La as jr,Lc as On,M as Cr,Mb as so,Mc as lt,N as Pr,Na as Vr,Nb as ao,Oa as zr,Ob as de,Oc as dt,Pb as lo,Qa as Hr,Qb as uo,Rb as co,Sa as Wr,Sb as po,Sc as qo,Tb as mo,Ua as Kr,Ub as fo,Va as rt,Vb as ho,Wa as Ae,Xa as _r,Xc as Ao,Y as Er,Ya as Me,Yb as yo,Yc as B,Za as Gr,Zb as go,Zc as Do,_a as A,_b as bo,_c as ut,a as u,ac as wo,b as T,bc as En,bd as Bo,c as m,cb as Qr,cc as vo,dc as ko,ea as Or,ec as $o,ed as jo,f as Ie,fc as Mo,g as V,gb as Xr,gc as xo,h as z,hc as So,ic as To,ja as Rn,ka as Nr,kd as Vo,la as et,ld as zo,ma as Fr,mb as K,md as Te,nb as Jr,nd as Nn,oa as Ir,ob as Yr,p as ge,pa as ae,pb as ot,pc as oe,q as P,qa as tt,qb as F,qc as Ro,r as Le,ra as re,rb as xe,rc as Se,s as L,sa as Lr,t as Sr,ta as qr,tb as Zr,u as H,ua as X,uc as _,va as we,vc as it,w as Tr,wa as le,wc as Co,x as D,xa as ve,xc as J,ya as Ar,yc as st,za as I,zb as eo,zc as Po}from"./chunk-XSYLE7KQ.js";function ct(r,e,t,n){return u`
     <div class="tab-list" role="tablist" aria-label=${r} @keydown=${i=>{oe(i),i.defaultPrevented&&document.activeElement.click()}}>
       ${e.map(({name:i,label:s})=>u`
           <button type="button" role="tab" data-tab=${i} aria-selected=${i===t}
@@ -247,12 +247,12 @@ import{$a as Ur,$c as Ve,Aa as Dr,Ac as Y,Ba as Br,Bb as to,Bc as at,Ca as Cn,Cb
       ${s===void 0?m:this.#n(s,e)}
       ${ll(t.operations,o)}
     `}#r(e){this.raise({kind:"selectMessage",message:void 0}),this.raise({kind:"select",server:e})}#n(e,t){let{words:n}=t,o=this.#e===void 0?il:ki(this.#e,e.server),i=Mi(e,t),s=t.marked(i.map(({name:d})=>d)),a=al(i,e,o),l=o.has("role")||o.has("status");return u`
-      <h2><span class="badge ${e.role} ${e.status}"></span>${e.server} · <span ?data-changed=${l}>${sl(e,t.state,n)}</span></h2>
+      <h2><span class="badge ${e.role} ${e.status}"></span>${e.server} · <span ?data-changed=${l}>${sl(e,t.state,n)}</span> · ${n.t("ui.ring.term",{term:e.currentTerm})}</h2>
       ${this.#o(e,t)}
+      ${Ti(e,o,n)}
       <dl class="facts" @keydown=${oe}>
         ${i.map(({value:d,of:c},p)=>ce(s[p],d,c.some(h=>o.has(h))))}
       </dl>
-      ${Ti(e,o,n)}
       ${a.length===0?m:u`<p class="hint" data-testid="changed"><span class="mark" aria-hidden="true">◆</span> ${n.t("ui.inspector.changed",{names:a.join(n.t("ui.separator"))})}</p>`}
       ${Ri(e,o,n)}
     `}#o({server:e,status:t},n){let{t:o}=n.words,i={do:"timeout",server:e},s=t!=="crashed"?{do:"crash",server:e}:{do:"restart",server:e},a={do:"partition",groups:[]},l=Ar(i,n.state,{control:!0,connected:!0},n.words);return u`
