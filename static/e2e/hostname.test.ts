@@ -47,7 +47,6 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/embed/host.ts": 1, // what a page around an embed asks of it
   "static/src/views/lesson/certificate.ts": 1, // the certificate of what was reached
   "static/src/views/class/bar.ts": 1, // Try it yourself
-  "static/src/views/share/embed-dialog.ts": 1, // a moment that is too long for an address
   "static/src/views/lesson/navigation.ts": 1, // another step or another lesson: alone, for a class, or as its student
   "static/src/views/share/share-dialog.ts": 1, // a short link
   "static/src/views/share/shared-story.ts": 1, // the switches that change a story
