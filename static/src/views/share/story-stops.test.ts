@@ -87,3 +87,8 @@ test("a story of a storm says how many leaders there were", () => {
   const captions = captionsOf(2, [{ at: 1_000_000, do: "network", loss: 0.6 }], 4_000_000);
   assert.match(captions.join("\n"), /\d+ timeouts, \d+ new leaders?\./);
 });
+
+test("a story of a workload says how its clients fared", () => {
+  const captions = captionsOf(706, [{ at: 1_000_000, do: "workload", clients: 2, rate: 10 }], 5_000_000);
+  assertTells(captions, [/^S3 is the leader/, /start a workload.* No acknowledged write was lost/]);
+});

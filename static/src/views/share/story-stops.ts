@@ -37,7 +37,10 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
   const stops = chapters.flatMap(({ from, lines }, i) => {
     const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
     const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
-    const all = outcomes.length > 0 ? outcomes : [{ turn: from, kind: "action" }];
+    // A workload has no turning point, and its result takes a while.
+    const isWorkload = lines.some(({ event }) => event.kind === "workload" && event.reason === "started");
+    const shown = isWorkload ? Math.max(from, Math.min(last - lag, from + longestEnding)) : from;
+    const all = outcomes.length > 0 ? outcomes : [{ turn: shown, kind: "action" }];
     const turns = all.filter(({ turn }) => turn <= last).sort((a, b) => a.turn - b.turn);
     const own = turns.flatMap(({ turn, kind }, n): Omit<Stop, "isResult">[] => {
       const next = turns[n + 1]?.turn ?? Infinity;
