@@ -38,7 +38,7 @@ export function filePreview({ t }: Translator, redraw: () => void): FilePreview 
     const text = await response.text();
     return text.startsWith("<svg")
       ? html`<img src="data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}" alt=${t("ui.share.preview")} />`
-      : html`<pre>${text.slice(0, 4000)}</pre>`;
+      : html`<pre tabindex="0">${text.slice(0, 4000)}</pre>`;
   };
   return (url) => {
     if (url) file.want(url, () => load(url), redraw);
