@@ -26,12 +26,12 @@ export type Place = {
 const notPages =
   /^\/(api|code|counterexamples|static|oembed|healthz|readyz)\b|^\/ranges\/ring|\.\w+$|\/(stream|state|source|ways|link|scenario|images\/.*)$/;
 
-/** These need a course platform, replicas, the command line, a stored link, a student's own cluster or graded attempts. */
-const outOfReach = /^\/(embed\/lti|cluster|trace\/|m\/|open|class\/\{code\}\/s\/)|\/(attempts|review\/.*)$/;
+/** These need a course platform, replicas, the command line, a stored link, graded attempts or a student's click. */
+const outOfReach = /^\/(embed\/lti|cluster|trace\/|m\/|class\/\{code\}\/s\/)|\/(attempts|review\/.*)$/;
 
 /** Routes that need a query, or a certain value. */
 const completed: Readonly<Record<string, string>> = {
-  "/search": "/search?find=etcd",
+  "/search": "/search?find=how+is+a+leader+elected",
   "/lessons/{name}/trace": "/lessons/{traced}/trace",
   "/practice/print": "/practice/print?seed=1",
 };
@@ -82,7 +82,7 @@ export class Samples {
   }
 
   async #post(path: string, body: object): Promise<Response> {
-    const sent = body instanceof URLSearchParams ? body : JSON.stringify(body);
+    const sent = body instanceof URLSearchParams || body instanceof FormData ? body : JSON.stringify(body);
     const reply = await fetch(new URL(path, this.#program.url), { method: "POST", body: sent });
     assert.ok(reply.ok, `POST ${path}: ${reply.status}`);
     return reply;
@@ -115,6 +115,18 @@ export class Samples {
     class: async () => (await this.#post("/api/classes", { session: last((await this.url("/s/{id}")).href) })).text(),
     key: async () => JSON.parse(await this.#get("class")).key,
     code: async () => JSON.parse(await this.#get("class")).code,
+    ended: async () => {
+      const key = last((await this.url("/s/{id}")).href);
+      await this.#post("/api/classes", { session: key });
+      await this.#post(`/teach/${key}/do`, { do: "dismiss" });
+      return key;
+    },
+    undecided: async () => {
+      const { url } = await this.#post("/assignments", new URLSearchParams("title=Week 2&lesson=election"));
+      const body = new FormData();
+      body.set("roster", new Blob(["Name,Email,UID,Phone\nAnn,ann@example.edu,905-123-401,555-0101\n"]), "roster.csv");
+      return (await this.#post(`${url}/roster`, body)).url;
+    },
     results: async () =>
       (await this.#post("/assignments", new URLSearchParams("title=Week 1&lesson=election&lesson=one-vote"))).url,
     assignment: () => this.#find("{results}", /id="student-link"[^>]* value="[^"]*\/a\/([^"?]*)/),
@@ -182,6 +194,15 @@ const dialogs: Readonly<Record<Dialog, Partial<Extract<Intent, { kind: "dialog" 
 
 const settings: Readonly<Record<SettingsTab, object>> = { timing: {}, options: {}, members: {} };
 
+const ringMenus: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
+  "a server": (v) => v.server("S1").click(),
+  "a server, in full": steps(
+    (v) => v.server("S1").click(),
+    (v) => v.page.getByRole("menuitem").last().click(),
+  ),
+  "a link": (v) => v.link("S1", "S2").click({ force: true }),
+};
+
 const banners: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
   "broken rule": steps(raise({ kind: "command", command: { do: "break", rule: "logUpToDate" } }), shows(".standing")),
   "earlier moment": steps(raise({ kind: "look", at: 500_000 }), shows(".looking")),
@@ -207,6 +228,30 @@ export const places: readonly Place[] = [
     open: raise({ kind: "dialog", dialog: "share", tab }),
     ...modal,
   })),
+  ...["image", "film", "more"].map((kind) => ({
+    name: `dialog share, download ${kind}`,
+    route: cluster,
+    open: steps(raise({ kind: "dialog", dialog: "share", tab: "export" }), click(`dialog label:has([value=${kind}])`)),
+    ...modal,
+  })),
+  ...Object.entries(ringMenus).map(([name, open]) => ({
+    name: `ring menu of ${name}`,
+    route: cluster,
+    open,
+    within: "[role=menu]",
+  })),
+  {
+    name: "a student's own cluster",
+    route: "/class/{code}",
+    open: steps(
+      click('form[action$="/try"] button'),
+      (v) => v.page.waitForURL("**/class/*/s/*"),
+      (v) => v.connection("open"),
+    ),
+  },
+  { name: "ended class", route: "/teach/{ended}", open: shows(".room") },
+  { name: "ended class on the Teach page", route: "/teaching", after: "/teach/{ended}", open: shows(".taught") },
+  { name: "roster with an open question", route: "{undecided}", open: click('a[href="#roster-columns"]') },
   {
     name: "dialog client, workload",
     route: cluster,
