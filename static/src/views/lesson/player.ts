@@ -8,7 +8,7 @@ import { keep, takeKept } from "../../browser/upgrade";
 import type { Intent } from "../../commands/intent";
 import { intentEvent } from "../../commands/intent";
 import { canTeach, startClass } from "../../commands/menus/page-actions";
-import { changesOf } from "../../lesson/changes";
+import { Announcer } from "../../lesson/announcer";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
 import { deliver } from "../../lesson/delivery";
@@ -18,7 +18,6 @@ import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
 import { plotOf } from "../../lesson/plots";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
-import { presented, presenting } from "../../lesson/presenter";
 import { of, told } from "../../lesson/progress";
 import { Review, trailToQuestion } from "../../lesson/review";
 import type { Source } from "../../lesson/saver";
@@ -30,13 +29,14 @@ import { backUpStep } from "../../run/backup";
 import { here, isExported } from "../../wire/address";
 import type { Command, Course } from "../../wire/protocol";
 import type { Press } from "../card";
-import { button, card } from "../card";
-import type { ClassBar } from "../class/bar";
 import type { Model } from "../model";
 import { Certificate } from "./certificate";
-import type { Face, Tool } from "./face";
+import { changeNotice, gone } from "./change-notices";
+import { awaitsClass, classFace } from "./class-face";
+import type { Face } from "./face";
 import { followFigure } from "./figure";
 import { Graded } from "./graded";
+import { hintFace } from "./hint-face";
 import type { LessonContext } from "./lesson-faces";
 import {
   close,
@@ -48,14 +48,13 @@ import {
   reviewFace,
   summaryFace,
 } from "./lesson-faces";
-import { openStep, siteLink } from "./navigation";
+import { openStep } from "./navigation";
 import { Attempts, predictWith, withoutFigure } from "./pick";
 import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
 import { showPlot } from "./plot";
 import { codeFace, savingNotice } from "./saved-faces";
-import type { StepContext } from "./step-faces";
-import { stepFace } from "./step-faces";
+import { stepTools } from "./step-tools";
 
 /** What survives an upgrade. It has the trail, because a sandboxed frame has no storage. */
 type Kept = { readonly trail: string; readonly isExploring: boolean };
@@ -67,14 +66,11 @@ export class Player extends PlayerBase {
   #playthrough: Playthrough | undefined;
   /** The step and text that the playthrough is for. */
   #version = "";
-  /** The last card that viewers were told of. */
-  #announced = "";
-  /** Whether another of the teacher's devices presents the class. This page then shows its card, and sends nothing. */
-  #isPassive = false;
-  /** The last card that the server reported. */
-  #heard: string | undefined;
-  #isConnected = false;
-  #courseWhileOffline: Course | undefined;
+  readonly #announcer = new Announcer({
+    isTeacher: isTeachersPage,
+    lastSpot: () => this.#playthrough?.trail.slice(-1)[0]?.spot,
+    send: (card) => this.#request({ do: "card", card }),
+  });
   /** What waits for the connection to open, or to end for good. */
   readonly #waiting: (() => void)[] = [];
   #backedUp = "";
@@ -122,8 +118,10 @@ export class Player extends PlayerBase {
     }
     super.draw(model);
     followFigure(model);
-    this.#followConnection(model);
-    if (model.control && model.status === "open" && !this.#leaving && !this.#isPassive) this.#playthrough?.update();
+    const { status, course } = model;
+    this.#announcer.followConnection(status === "open", course, model.control && !this.#leaving);
+    if (status === "open" || status === "ended") for (const resume of this.#waiting.splice(0)) resume();
+    if (model.control && status === "open" && !this.#leaving && !this.#announcer.isPassive) this.#playthrough?.update();
   }
 
   protected override inputs({
@@ -286,7 +284,7 @@ export class Player extends PlayerBase {
       };
       this.#version = version;
       this.#returnsTo = undefined;
-      this.#announced = "";
+      this.#announcer.reset();
       this.#leaving = false;
       this.#playthrough = new Playthrough(step, deck, frame, host, saved);
     }
@@ -304,28 +302,19 @@ export class Player extends PlayerBase {
   }
 
   #followPresenter({ card }: Course, isOpening: boolean): void {
-    const { spot, left, by } = presented(card);
-    // Frames repeat the previous presenter's card until this page's announcement has arrived.
-    if (card !== this.#heard && by !== undefined) this.#isPassive = by === "another tab";
-    this.#heard = card;
-    const knowsTheCard = by === "this tab" && (this.#playthrough?.trail.length ?? 0) > 1;
-    if (!this.#isPassive && (!isOpening || knowsTheCard)) return;
+    const heard = this.#announcer.hear(card, { isOpening, hasTrail: (this.#playthrough?.trail.length ?? 0) > 1 });
+    if (heard === undefined) return;
+    const { spot, left } = heard;
     this.#playthrough?.join(spot, left);
     const attempts = spot?.kind === "card" ? this.#attemptsAt(spot) : undefined;
     if (attempts !== undefined) attempts.state = spot?.kind === "card" && spot.pressed ? "shown" : "open";
   }
 
   #startPresenting(): void {
-    if (!this.#isPassive || this.model?.course === undefined || !this.model.control) return;
+    if (!this.#announcer.isPassive || this.model?.course === undefined || !this.model.control) return;
     this.#followPresenter(this.model.course, false);
-    this.#isPassive = false;
-    this.#announced = "";
+    this.#announcer.takeOver();
     this.#changed();
-  }
-
-  #announce(card: string): Promise<boolean | undefined> {
-    const last = this.#playthrough?.trail.slice(-1)[0]?.spot;
-    return this.#request({ do: "card", card: isTeachersPage() ? presenting(card, last) : card });
   }
 
   /** Notes how to restart the step for the same learner, once the server has named them. */
@@ -388,33 +377,15 @@ export class Player extends PlayerBase {
     if (main && isWaiting) main.label = words.t("ui.player.reconnecting");
     const isFirst = step === lesson.steps[0] && play?.canGoBack === false && openingPages(lesson) === 0;
     const more = [...(face.tools ?? []), ...(isFirst ? resumeTools(context) : [])];
-    return { ...face, tools: [...this.#tools(face, current, model), ...more], main };
-  }
-
-  #tools(face: Face, { lesson, step, deck }: Current, { words: { t } }: Model): readonly Tool[] {
-    const play = this.#playthrough;
     const previous = lesson.steps[lesson.steps.indexOf(step) - 1];
-    const back: Tool = {
-      icon: "back",
-      label: t("ui.player.back"),
-      disabled: play?.canGoBack !== true && previous === undefined,
-      press: () => (play?.canGoBack === true ? play.back() : this.#goBackTo(lesson, previous)),
-    };
-    if (face.kind === "exploring") return [];
-    if (play?.isRunning === true)
-      return [back, { icon: "skip", label: t("ui.player.skipAhead"), press: () => play.skip() }];
-    if (face.kind === "summary" || face.kind === "opening") return [back];
-    const hint: Tool = { icon: "hint", label: t("ui.player.hint"), press: () => this.setCover({ kind: "hint", n: 0 }) };
-    const replay: Tool = { icon: "replay", label: t("ui.player.replay"), press: () => play?.replay() };
-    const hasHelp = deck.hints.length > 0 || deck.solution !== undefined || step.graded?.solution === "onRequest";
-    return [
-      back,
-      ...(play?.canReplay === true ? [replay] : []),
-      ...(["task", "missed"].includes(face.kind) && hasHelp ? [hint] : []),
-      ...(face.kind === "missed"
-        ? []
-        : [{ icon: "explore", label: t("ui.player.explore"), press: () => play?.explore() } as const]),
-    ];
+    const tools = stepTools(
+      face,
+      current,
+      context,
+      this.#playthrough,
+      previous && (() => this.#goBackTo(lesson, previous)),
+    );
+    return { ...face, tools: [...tools, ...more], main };
   }
 
   #coverFace({ lesson, step, deck }: Current, context: LessonContext): Face | undefined {
@@ -453,27 +424,7 @@ export class Player extends PlayerBase {
           this.cover = undefined;
           this.#playthrough?.showSolution(this.lesson?.player?.decks[step.id]);
         };
-        const another = {
-          label: t("ui.player.anotherHint"),
-          press: () => this.setCover({ kind: "hint", n: cover.n + 1 }),
-        };
-        const further =
-          cover.n + 1 < deck.hints.length ? another : deck.solution && { label: t("ui.player.showMe"), press: show };
-        const isSolved = step.goals.every(({ id }) => of(this.progress, lesson.name, step.id).goals.includes(id));
-        const onRequest =
-          step.graded?.solution === "onRequest"
-            ? this.#graded?.solutionButton(step, context.words, isSolved, show)
-            : nothing;
-        return {
-          kind: "hint",
-          title:
-            deck.hints.length > 1
-              ? t("ui.player.hintOf", { i: cover.n + 1, n: deck.hints.length })
-              : t("ui.player.hint"),
-          text: deck.hints[cover.n] ?? "",
-          more: further === undefined ? onRequest : button(further, "further"),
-          main: { label: t("ui.player.backToTask"), press: () => this.setCover(undefined) },
-        };
+        return hintFace(cover.n, { lesson, step, deck }, context, this.#graded, show);
       }
       default:
         return this.#review.isFinished ? summaryFace(context, this.#offers(context), true) : undefined;
@@ -579,23 +530,11 @@ export class Player extends PlayerBase {
     return new Promise((done) => this.raise({ kind: "request", command, done }));
   }
 
-  #followConnection({ status, control, course }: Model): void {
-    if (status !== "open") [this.#isConnected, this.#courseWhileOffline] = [false, course];
-    // Another device may have taken over in the meantime, which only the next frame tells.
-    const isBack =
-      status === "open" && !this.#isConnected && !(isTeachersPage() && course === this.#courseWhileOffline);
-    this.#isConnected ||= isBack;
-    // The class may have missed a card.
-    if (isBack && control && !this.#leaving && !this.#isPassive && this.#announced !== "")
-      void this.#announce(this.#announced);
-    if (status === "open" || status === "ended") for (const resume of this.#waiting.splice(0)) resume();
-  }
-
   /** Waits for the reply to a harmless command. Resolves to false if the cluster or the step is gone by then. */
   async #resync(): Promise<boolean> {
     const play = this.#playthrough;
     while (play !== undefined && play === this.#playthrough && this.model?.status !== "ended") {
-      const reply = await this.#announce(this.#nameForViewers(play.spot));
+      const reply = await this.#announcer.send(this.#nameForViewers(play.spot));
       if (reply !== undefined) return play === this.#playthrough;
       await new Promise<void>((resume) => this.#waiting.push(resume));
     }
@@ -607,9 +546,8 @@ export class Player extends PlayerBase {
     const { lesson } = this;
     if (play === undefined || lesson === undefined) return;
     const card = this.#nameForViewers(play.spot);
-    if (card !== this.#announced && !play.isBusy && !this.#isPassive) {
-      if (this.#announced !== "" && this.cover?.kind === "hint") this.cover = undefined;
-      this.#announced = card;
+    if (this.#announcer.isNews(card) && !play.isBusy) {
+      if (this.#announcer.announced !== "" && this.cover?.kind === "hint") this.cover = undefined;
       remember(trailKey(lesson), packTrail(here(), this.#version, play.trail));
       // The next person at this browser mustn't land in another learner's session.
       const isOver = play.spot.kind === "summary" || this.#review.current !== undefined;
@@ -618,13 +556,13 @@ export class Player extends PlayerBase {
       else keepCluster(lesson.name);
       const place = { path: here(), step: this.dataset["step"] ?? "", reached: told(this.progress, lesson.name) };
       keepPlace(lesson.name, startedBy, forgets ? undefined : place);
-      void this.#announce(card);
+      this.#announcer.announce(card);
     }
     this.again();
   }
 
-  #goBackTo(lesson: Lesson, step: Step | undefined): void {
-    if (step !== undefined && isStepDone(lesson, step, this.progress)) this.#returnsTo = step.id;
+  #goBackTo(lesson: Lesson, step: Step): void {
+    if (isStepDone(lesson, step, this.progress)) this.#returnsTo = step.id;
     this.#open(step);
   }
 
@@ -684,18 +622,6 @@ export class Player extends PlayerBase {
   }
 }
 
-/** In a class, the prediction card is the poll. */
-function classFace(spot: Spot, context: StepContext): Face {
-  const draw = (changed: StepContext): Face => stepFace(spot, changed);
-  const face = document.querySelector<ClassBar>("pg-class")?.cardPoll?.face(context, draw) ?? draw(context);
-  return face.kind === "predict" && awaitsClass(context.model) ? { ...face, more: nothing } : face;
-}
-
-/** Whether this is a class's page that hasn't heard from the class yet. An answer wouldn't reach the poll. */
-function awaitsClass({ room }: Model): boolean {
-  return room === undefined && document.querySelector("pg-class") !== null;
-}
-
 function isTeachersPage(): boolean {
   return here().startsWith("/teach/");
 }
@@ -707,26 +633,4 @@ function trailKey({ name }: Lesson): string {
 function isSameCommand(a: Command, b: Command | undefined): boolean {
   const fields = (command: Command): string => JSON.stringify(Object.entries(command).sort());
   return b !== undefined && fields(a) === fields(b);
-}
-
-/** The card of a session whose lesson or step has been removed. */
-function gone({ title }: Lesson, { words: { t } }: Model): TemplateResult {
-  document.body.toggleAttribute("data-exploring", true);
-  return card({
-    kind: "gone",
-    title,
-    body: html`<p class="prose changed">${t("ui.player.gone")}</p>`,
-    footer: siteLink("/lessons", t("ui.player.map"), "main"),
-  });
-}
-
-function changeNotice(lesson: Lesson, course: Course, { words: { t } }: Model): TemplateResult | typeof nothing {
-  if (course.gone === true) return html`<p class="aside changed">${t("ui.player.gone")}</p>`;
-  const changes = changesOf(lesson, course);
-  if (changes === undefined) return nothing;
-  return html`<p class="aside changed">
-    ${changes.edited === 0 ? nothing : t("ui.player.changed", { n: changes.edited })}
-    ${changes.removed === 0 ? nothing : t("ui.player.removed", { n: changes.removed })} ${t("ui.player.stillCounts")}
-    ${changes.stale ? html`<a href="">${t("ui.player.reload")}</a>` : nothing}
-  </p>`;
 }
