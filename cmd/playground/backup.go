@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/mattn/go-isatty"
@@ -40,24 +42,31 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 		}
 	}
 	var contents transfer.Contents
-	name, err := writeArchive(o.rest[0], stdout, func(w io.Writer) (complete bool, err error) {
+	name, earlier, err := writeArchive(o.rest[0], stdout, func(w io.Writer) (_ []transfer.Damage, err error) {
 		var found []transfer.Damage
 		contents, found, err = transfer.Pack(ctx, os.DirFS(o.dir), w)
 		if o.cluster == "" { // an export isn't a snapshot, so it may lack the work of a student who has just joined
 			damage = found
 		}
-		return len(damage) == 0, err
+		return damage, err
 	})
 	if len(damage) > 0 {
-		printDamage(stderr, "playground: some data is damaged:", damage)
+		heading := "playground: some data is damaged:"
+		if isComplete(damage) {
+			heading = "playground: warning: the server carries on without this damaged data:"
+		}
+		printDamage(stderr, heading, damage)
 		fmt.Fprintln(stderr, "To repair it, run `playground data restore` with a backup from before the damage.\n"+giveUp(o))
 	} else if errors.Is(err, transfer.ErrEmpty) {
 		err = fmt.Errorf("%w, so the backup would be empty; use the same -data or -cluster as the server", err)
 	}
+	if earlier != "" {
+		fmt.Fprintf(stderr, "The earlier backup may still have that data, so it was renamed to %s.\n", earlier)
+	}
 	switch {
 	case err != nil:
 		return failed(stderr, fmt.Errorf("no backup was made: %w", err))
-	case len(damage) == 0:
+	case isComplete(damage):
 		fmt.Fprintf(stderr, "The backup is complete. Clusters: %d, links: %d, classes: %d, records: %d.\n",
 			contents.Clusters, contents.Links, contents.Classes, contents.Records)
 		return exitOK
@@ -69,46 +78,64 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 	return exitFailed
 }
 
-// writeArchive returns the name of the file that it has written. It replaces an earlier backup only with a complete one, once that
-// is on disk.
-func writeArchive(name string, stdout io.Writer, write func(io.Writer) (complete bool, err error)) (string, error) {
+// isComplete reports whether a backup has everything that the server has. What the server has set aside can stay there for years, and
+// must not fail every nightly backup.
+func isComplete(damage []transfer.Damage) bool {
+	return !slices.ContainsFunc(damage, func(d transfer.Damage) bool { return !d.IsSettled() })
+}
+
+// writeArchive returns the name of the file that it has written, and the new name of an earlier backup if it has renamed that. It
+// replaces an earlier backup only with a complete one, once that is on disk.
+func writeArchive(name string, stdout io.Writer, write func(io.Writer) ([]transfer.Damage, error)) (written, earlier string, err error) {
 	if name == standardStream {
 		if file, ok := stdout.(*os.File); ok && isatty.IsTerminal(file.Fd()) {
-			return "", errors.New("a terminal would corrupt the archive; redirect the output to a file, and don't give a container a terminal (-t)")
+			return "", "", errors.New("a terminal would corrupt the archive; redirect the output to a file, and don't give a container a terminal (-t)")
 		}
 		_, err := write(stdout)
-		return name, err
+		return name, "", err
 	}
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
-		return "", fmt.Errorf("%s isn't a regular file; name a file such as backup.tar.gz, or - for standard output", name)
+		return "", "", fmt.Errorf("%s isn't a regular file; name a file such as backup.tar.gz, or - for standard output", name)
 	}
 	temp, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".part")
 	if err != nil {
-		return "", fmt.Errorf("%w; name a file in a directory that you can write to", err)
+		return "", "", fmt.Errorf("%w; name a file in a directory that you can write to", err)
 	}
 	defer os.Remove(temp.Name())
-	complete, err := write(temp)
+	damage, err := write(temp)
 	if err := errors.Join(err, temp.Sync(), temp.Close()); err != nil {
-		return "", err
+		return "", "", err
 	}
-	if !complete {
+	if !isComplete(damage) {
 		name = unusedName(name)
+	} else if len(damage) > 0 {
+		if earlier, err = keepEarlier(name, damage); err != nil {
+			return "", "", err
+		}
 	}
 	if err := disk.Rename(temp.Name(), name); err != nil {
-		return "", err
+		return "", earlier, err
 	}
-	return name, disk.SyncDir(filepath.Dir(name))
+	return name, earlier, disk.SyncDir(filepath.Dir(name))
+}
+
+// keepEarlier renames the last backup from before some damage, which may be the only one that can repair it. The new name depends on
+// the damage, so later backups find it taken and leave no more copies. It returns "" if it has renamed nothing.
+func keepEarlier(name string, damage []transfer.Damage) (string, error) {
+	kept := fmt.Sprintf("%s-before-damage-%08x.tar.gz", strings.TrimSuffix(name, ".tar.gz"), crc32.ChecksumIEEE(fmt.Append(nil, damage)))
+	if !exists(name) || exists(kept) {
+		return "", nil
+	}
+	return kept, disk.Rename(name, kept)
 }
 
 // unusedName returns name if no file has it, or else a name such as backup-damaged-1.tar.gz.
 func unusedName(name string) string {
 	stem := strings.TrimSuffix(name, ".tar.gz")
-	for n := 1; ; n++ {
-		if _, err := os.Lstat(name); err != nil {
-			return name
-		}
+	for n := 1; exists(name); n++ {
 		name = fmt.Sprintf("%s-damaged-%d.tar.gz", stem, n)
 	}
+	return name
 }
 
 func printDamage(w io.Writer, heading string, all []transfer.Damage) {

@@ -163,6 +163,30 @@ func TestARestoreNamesAClassThatWasLostBeforeTheBackup(t *testing.T) {
 	write(t, classes[0], "")
 	startChild(t, dir).end() // which sets the class aside
 	lost := filepath.Base(classes[0])
-	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, lost)
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitOK, lost)
 	playground(t, nil, "data", "restore", "-data", t.TempDir(), archive).want(t, exitOK, lost)
+}
+
+func TestFilesThatWereSetAsideDoNotStopANightlyBackup(t *testing.T) {
+	dir, archives := t.TempDir(), t.TempDir()
+	archive := filepath.Join(archives, "backup.tar.gz")
+	must(t, os.CopyFS(dir, os.DirFS(filepath.Join(newestFixture, "data"))))
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitOK, "Clusters: 7")
+	journals, _ := filepath.Glob(filepath.Join(dir, "journals", "*.jsonl")) // the pattern is valid
+	must(t, os.Remove(journals[0]))
+	startChild(t, dir).end() // which quarantines the rest of the cluster
+
+	for range 3 {
+		playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitOK, "warning")
+	}
+	playground(t, nil, "data", "backup", "-data", dir, "-").want(t, exitOK, "warning")
+	all, _ := filepath.Glob(filepath.Join(archives, "*"))
+	if len(all) != 2 || all[1] != archive {
+		t.Fatalf("the backups are %q", all)
+	}
+	for i, want := range []string{"Restored: 7 clusters", "Restored: 6 clusters"} {
+		if got := playground(t, nil, "data", "restore", "-data", t.TempDir(), all[i]); got.code != exitOK || !strings.Contains(got.stdout, want) {
+			t.Errorf("%s: got %+v, want %q", all[i], got, want)
+		}
+	}
 }

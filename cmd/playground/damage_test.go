@@ -187,17 +187,25 @@ func (m morning) recoverFrom(t *testing.T, kind, victim, harm string) {
 	write(t, earlier, "yesterday's")
 	backUp := func() result { return playground(t, nil, "data", "backup", "-data", dir, earlier) }
 
-	named := ""
+	named, code := "", exitFailed
+	if !holdsWork(kind) {
+		code = exitOK
+	}
 	if leavesATrace(kind, harm) {
 		if named = strings.TrimSuffix(path.Base(victim), ".jsonl"); kind == "link" {
 			named = named[:8] // the rest is secret
 		}
-		backUp().want(t, exitFailed, named)
+		backUp().want(t, code, named)
 	}
 	serveUntil(t, dir, named)
 	if named != "" {
-		backUp().want(t, exitFailed, named) // also after the server has moved the file
-		if got := filesIn(t, filepath.Dir(earlier)); string(got["backup.tar.gz"]) != "yesterday's" || len(got) != 3 {
+		if kind == "class" || kind == "jsonl" && harm == "deleted" { // the server has set these aside
+			code = exitOK
+		}
+		backUp().want(t, code, named)
+		got := filesIn(t, filepath.Dir(earlier))
+		isEarlier := func(content []byte) bool { return string(content) == "yesterday's" }
+		if !slices.ContainsFunc(slices.Collect(maps.Values(got)), isEarlier) || isEarlier(got["backup.tar.gz"]) != (code == exitFailed) {
 			t.Errorf("the backups are now %q", slices.Sorted(maps.Keys(got)))
 		}
 	}

@@ -29,6 +29,12 @@ type Damage struct {
 
 	original string // the file of a backup that replaces it; empty if it holds no work
 	corrupt  bool   // original itself is unusable
+	noWork   bool   // the server writes the file again
+}
+
+// IsSettled reports whether the server carries on without the damaged data. A backup then has everything that the server has.
+func (d Damage) IsSettled() bool {
+	return d.noWork || d.Problem == setAside || strings.HasPrefix(d.Name, "quarantine/")
 }
 
 func (d Damage) String() string { return d.Name + ": " + d.Problem }
@@ -148,8 +154,8 @@ func damageOf(name, problem string) *Damage {
 	switch folder, base := path.Split(name); {
 	case folder == "journals/" && path.Ext(base) == ".jsonl":
 		d = clusterDamage(name, problem)
-	case folder == "journals/", name == "served.json", name == ClassesDir+"/clock": // the server writes these again
-		return &Damage{Name: name, Problem: problem}
+	case folder == "journals/", name == "served.json", name == ClassesDir+"/clock":
+		return &Damage{Name: name, Problem: problem, noWork: true}
 	case folder == LinksDir+"/" && moment.ValidName(base): // the full name gives access to the run
 		d.Name = folder + base[:len(base)/2] + "*"
 	}
