@@ -76,6 +76,7 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
   await format.selectOption("gif");
   const gif = await saved(dialog.getByRole("button", { name: "GIF" }));
   assert.equal(gif.name, "raft-animation-en-light.gif");
+  assert.equal(await dialog.locator("footer .main:focus").count(), 1, "the button keeps the focus");
   await format.selectOption("webm");
   const webm = await saved(dialog.getByRole("button", { name: "WebM" }));
   assert.equal(webm.name, "raft-animation-en-light.webm");

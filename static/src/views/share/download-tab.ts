@@ -95,7 +95,7 @@ export class DownloadTab {
       ${this.#checkbox(host, "legend")}
       ${chosen.picture === "spacetime" ? [this.#checkbox(host, "heartbeats"), this.#rangeField(host)] : nothing}
     `;
-    const press = url && !this.#job ? () => void this.#save(host, url, pictureName(chosen, format), format) : undefined;
+    const press = url ? () => void this.#save(host, url, pictureName(chosen, format), format) : undefined;
     const cancel = { label: t("ui.share.cancel"), press: () => this.#finish(host, "") };
     const actions = [
       { label: t("ui.share.download", { format: formatNames[format] }), press },
