@@ -188,11 +188,17 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
   const before = await moves();
   await v.open("settings");
   await v.page.locator("pg-stored table").waitFor({ state: "detached" });
-  const [track, row, controls] = await Promise.all(
-    [handles(v, "loss"), panel(v).locator(".ticks"), panel(v).locator(".controls")].map((one) => one.boundingBox()),
-  );
+  const track = await handles(v, "loss").boundingBox();
   assert.ok(track && track.width > phone.viewport.width / 2);
-  assert.ok(row && controls && row.y + row.height <= controls.y + controls.height, "PreVote is in view");
+  for (const [width, height, last] of [
+    [375, 553, "[data-setting=loss]"],
+    [360, 612, ".ticks"],
+    [390, 664, ".ticks"],
+  ] as const) {
+    await v.page.setViewportSize({ width, height });
+    const [row, controls] = await Promise.all([last, ".controls"].map((one) => panel(v).locator(one).boundingBox()));
+    assert.ok(row && controls && row.y + row.height <= controls.y + controls.height, `${last} at ${width}x${height}`);
+  }
   await handles(v, "loss").tap();
   await toggle(v, "preVote").tap();
   await v.stream.event("the options", (e) => e.kind === "options");
