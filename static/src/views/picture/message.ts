@@ -26,7 +26,8 @@ export function pill(message: MessageLook): TemplateResult {
   const { text, family, kind } = message;
   const half = pillWidth(message) / 2;
   if (kind === "refusal") {
-    if (text === "") return svg`<path class="mark violation" d="M-4-4l8 8m0-8l-8 8" />`;
+    // A cross alone would read as a lost message.
+    if (text === "") return svg`<path class="hollow violation" d="M-6 0l3-4h6l3 4-3 4h-6z" />`;
     return svg`<g class="refusal violation"><path class="hollow" d="M${-half} 0l7-12.5H${half - 7}l7 12.5-7 12.5H${7 - half}z" /><path class="mark" d="M${8 - half}-3l6 6m0-6l-6 6" /><text class="word answer" x="5" y="4.8">${text}</text></g>`;
   }
   if (text === "" && message.isHeartbeat)
