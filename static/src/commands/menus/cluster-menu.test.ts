@@ -10,13 +10,17 @@ import { experiments } from "./experiments";
 
 function formAfter(from: ReturnType<typeof state>, ...labels: readonly string[]): Record<string, string> {
   let setup = setupOf(from);
-  for (const label of [...labels, "Start a new cluster"]) {
+  for (const label of labels) {
     const actions = clusterGroups(setup, false, acting({ state: from })).flatMap((group) => group.actions);
     const intent = actions.find((action) => action.label === label)?.intent;
     assert.ok(intent !== undefined && "setup" in intent, label);
     setup = intent.setup;
   }
-  return setupForm(setup);
+  const [start] = clusterGroups(setup, false, acting({ state: from })).at(-2)?.actions ?? [];
+  assert.ok(start?.intent.kind === "newCluster");
+  const form = setupForm(start.intent.setup);
+  assert.equal(start.label, form["config"] ? "Start again with the same settings" : "Start a new cluster");
+  return form;
 }
 
 test("a new cluster keeps the choices that weren't changed", () => {
