@@ -1,6 +1,6 @@
 // Where a label can go without hiding the arrow that it names, or any other. No DOM: arrows in, places out.
 
-import type { DrawnArrow, Lane } from "./picture";
+import type { DrawnArrow, Picture } from "./picture";
 
 export const captionHeight = 16;
 
@@ -14,6 +14,9 @@ const leastShown = 18;
 
 /** Pills can't hide an arrow that is higher than this, because they don't overlap. */
 const shortArrow = 4 * captionHeight;
+
+/** If a message's flight is narrower than this, a label next to an arrow seems to name its neighbors. */
+const leastHop = 30;
 
 export class ArrowRoom {
   /** For each short arrow, how many more of its pixels may be hidden. */
@@ -38,7 +41,7 @@ export class ArrowRoom {
  * Places for a fan's label: on its longest arrows and away from where they meet, or else next to the longest. Between two
  * lanes is best, because a label on a lane seems to be about that server.
  */
-export function spotsFor(arrows: readonly DrawnArrow[], width: number, lanes: readonly Lane[]): readonly Spot[] {
+export function spotsFor(arrows: readonly DrawnArrow[], width: number, { lanes, hop }: Picture): readonly Spot[] {
   const longest = [...arrows].sort((a, b) => Math.abs(b.y2 - b.y1) - Math.abs(a.y2 - a.y1)).slice(0, 3);
   const apart = (lanes[1]?.y ?? Infinity) - (lanes[0]?.y ?? 0);
   const on = [true, false].flatMap((isBetween) =>
@@ -48,7 +51,7 @@ export function spotsFor(arrows: readonly DrawnArrow[], width: number, lanes: re
       return [...new Set(parts)].map((part): Spot => [x1 + part * (x2 - x1) - width / 2, y1 + part * (y2 - y1)]);
     }),
   );
-  const beside = longest.slice(0, 1).flatMap(({ x1, y1, x2, y2 }): readonly Spot[] => {
+  const beside = longest.slice(0, hop < leastHop ? 0 : 1).flatMap(({ x1, y1, x2, y2 }): readonly Spot[] => {
     const [x, y, top, bottom] = [(x1 + x2) / 2, (y1 + y2) / 2, Math.min(y1, y2), Math.max(y1, y2)];
     const beyond = [top - 11, bottom + 11, top - captionHeight - 1, bottom + captionHeight + 1];
     return [

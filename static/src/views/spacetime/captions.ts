@@ -126,16 +126,16 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
     if (word === "" || isBacklog) continue;
     const text = fan.peers.length > 1 ? `${word} ×${fan.peers.length}` : word;
     const color = kindOf(glyph) === "refusal" ? "danger" : familyColors[family(glyph)];
-    place({ text, color, isFilled: false, since: arrows[0]?.x1 ?? 0 }, (width) =>
-      spotsFor(arrows, width, picture.lanes),
-    );
+    place({ text, color, isFilled: false, since: arrows[0]?.x1 ?? 0 }, (width) => spotsFor(arrows, width, picture));
   }
   return placed;
 }
 
 /** The lane's own look shows these too, or they follow from another result at the same instant. */
 function isSideEffect({ mark }: DrawnMark): boolean {
-  return mark.kind === "stepDown" || mark.kind === "timeout" || mark.kind === "caughtUp";
+  return (
+    mark.kind === "stepDown" || mark.kind === "timeout" || mark.kind === "caughtUp" || mark.event.kind === "installed"
+  );
 }
 
 export const familyColors = { vote: "candidate", append: "leader", client: "client" } as const;

@@ -16,6 +16,8 @@ export class Fans {
   readonly #lastSent = new Map<string, { readonly about: string; readonly isClaim: boolean; arrives: boolean }>();
   /** When each link last carried a rejection that was news. */
   readonly #rejected = new Map<string, Micros>();
+  /** The links whose snapshot was news, and hasn't been acknowledged yet. */
+  readonly #installing = new Set<string>();
 
   of(message: Message, at: Micros, hop: Micros): Fan {
     const glyph = glyphOf(message);
@@ -33,7 +35,7 @@ export class Fans {
   /**
    * Whether a message is no more news than a heartbeat. A leader resends entries until they are acknowledged, which
    * matters only if this copy gets through and the last one didn't. The acknowledgments of its first entry only complete
-   * the election, and rejections within a hop of each other all say the same.
+   * the election. Rejections within a hop of each other all say the same, and so do the replies to copies of a snapshot.
    */
   isRoutine(message: Message, isHopeless: boolean, at: Micros, hop: Micros): boolean {
     const { from, to, type, entries = [], prevLogTerm } = message;
@@ -43,11 +45,14 @@ export class Fans {
       if (at - (this.#rejected.get(link) ?? -Infinity) < hop) return true;
       this.#rejected.set(link, at);
     }
+    if (type === "InstallSnapshotReply" && message.success) return !this.#installing.delete(`${to} ${from}`);
     if (entries.length === 0 && type !== "InstallSnapshot") return false;
     const last = this.#lastSent.get(link);
     const isClaim = entries.length === 1 && entries[0]?.type === "noop" && entries[0].term !== prevLogTerm;
     this.#lastSent.set(link, { about, isClaim, arrives: !isHopeless });
-    return last?.about === about && (isHopeless || last.arrives);
+    const isRepeat = last?.about === about && (isHopeless || last.arrives);
+    if (type === "InstallSnapshot" && !isRepeat) this.#installing.add(link);
+    return isRepeat;
   }
 
   /** Entries that seemed to get through were lost on their way. */

@@ -57,13 +57,13 @@ class Run {
     }
   }
 
-  /** Screens of a laptop at the usual zoom, overlapping by half. The last one ends at the present. */
-  screens(): readonly Drawing[] {
+  /** Screens that are so many hops wide, by default a laptop's at the usual zoom. They overlap, and the last ends at the present. */
+  screens(hops = 16, hopPx = 44): readonly Drawing[] {
     const [{ position }, { hop }] = [this.chart.folds.axis(this.#now), this.chart.folds];
     const all: Drawing[] = [];
     for (let end = position(this.#now) + 3 * hop; end > position(0); end -= 8 * hop) {
-      const scale = { start: end - 16 * hop, span: 16 * hop, follows: false };
-      const made = picture(this.chart, scale, { width: gutter + 16 * 44, height: 190 }, "folded", this.#now);
+      const scale = { start: end - hops * hop, span: hops * hop, follows: false };
+      const made = picture(this.chart, scale, { width: gutter + hops * hopPx, height: 190 }, "folded", this.#now);
       const captions = captionsOf(made, wording);
       all.unshift({ ...made, captions, texts: captions.map(({ text }) => text.replace(/\s/g, " ")) });
     }
@@ -86,6 +86,20 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     const last = run.screens().at(-1);
     assert.deepEqual([count(last, /^entries 2–\d$/), count(last, /^caught up$/)], [1, 1], String(last?.texts));
     assert.ok(!last?.lanes.some(({ kind }) => kind === "client"), "an idle client has no lane");
+  },
+  async snapshot(run) {
+    const [server = ""] = run.followers;
+    await run.do({ do: "crash", server }, 100);
+    for (const value of [1, 2, 3]) await run.do({ ...write(value), to: run.leader } as Command, 200);
+    await run.do({ do: "snapshot", server: run.leader }, 100);
+    // A slow disk makes the leader send the snapshot again.
+    await run.do({ do: "disk", server, write: 60_000 }, 10);
+    await run.do({ do: "restart", server }, 500);
+    const labels = run
+      .screens(48)
+      .at(-1)
+      ?.texts.filter((text) => /^(snapshot|installed|caught up)/.test(text));
+    assert.deepEqual(labels?.sort(), ["caught up", "installed", "snapshot to 4"]);
   },
   async overwrite(run) {
     const old = run.leader;
@@ -165,6 +179,12 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
         await script(run);
         const screens = run.screens();
         for (const screen of screens) checkScreen(run, screen);
+        for (const { captions, arrows } of run.screens(32, 10))
+          for (const label of captions.filter(({ isFilled }) => !isFilled))
+            assert.ok(
+              arrows.some((one) => hiddenBy(label, one) > 0),
+              `zoomed out, "${label.text}" is on no arrow`,
+            );
         const drawn = screens.flatMap(({ arrows }) => arrows.map(({ arrow }) => arrow.election));
         for (const win of run.events) {
           if (win.kind !== "role" || win.to !== "leader") continue;
