@@ -82,11 +82,12 @@ func (t table) candidates(meter *budget.Meter, entered Entered) (all []Candidate
 	taken := slices.Collect(maps.Values(t.named))
 	byKind := columnsByKind(rows)
 	for _, f := range []field{studentID, email} {
-		if t.fills(f) || !entered.allows(f == email) && !isUnnamed {
+		if t.fills(f) {
 			continue
 		}
 		found := slices.DeleteFunc(slices.Clone(byKind[f]), func(column int) bool {
-			return slices.Contains(taken, column) || meter.Err() != nil || !t.named.identifiesBy(meter, f, column, rows)
+			isWanted := entered.allows(f == email) || isUnnamed || isIssued(t.rows[t.header].Cell(column))
+			return !isWanted || slices.Contains(taken, column) || meter.Err() != nil || !t.named.identifiesBy(meter, f, column, rows)
 		})
 		if len(found) == 0 && isUnnamed { // even 007 is better than nothing
 			found = byKind[f]
@@ -102,6 +103,25 @@ func (t table) candidates(meter *budget.Meter, entered Entered) (all []Candidate
 			first := slices.IndexFunc(rows, func(row spreadsheet.Row) bool { return kindOf(row.Cell(column)) == f })
 			c.Sample = usertext.Line(rows[first].Cell(column), 60)
 			all = append(all, c)
+		}
+	}
+	return all
+}
+
+var issuedHeading = regexp.MustCompile(`^(orgdefined|empl|banner|campus|university|school)(id|email(address)?)$`)
+
+// isIssued reports whether a heading names an identifier that the school issues. Such a column is a candidate rather than a named
+// column, because a “Campus ID” can also be the same for every student.
+func isIssued(heading string) bool {
+	return len(heading) <= MaxName && issuedHeading.MatchString(headingKey(heading))
+}
+
+// withIssued also uses the first issued ID and address, unless a candidate of that kind is in use.
+func withIssued(candidates []Candidate) []Candidate {
+	all := slices.Clone(candidates)
+	for i, c := range all {
+		if isIssued(c.Heading) && !slices.ContainsFunc(all, func(other Candidate) bool { return other.Used && other.Email == c.Email }) {
+			all[i].Used = true
 		}
 	}
 	return all

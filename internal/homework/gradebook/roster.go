@@ -136,7 +136,8 @@ func using(candidates []Candidate, isUsed func(Candidate) bool) []Candidate {
 	return candidates
 }
 
-// read uses a candidate only if the teacher has picked it before, or if students could otherwise enter nothing that the roster has.
+// read uses a candidate only if the teacher has picked it before, if its heading says that the school issued it, or if students
+// could otherwise enter nothing that the roster has.
 func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (sheet Sheet, err error) {
 	wasPicked := func(c Candidate) bool {
 		return c.Heading != "" && (c.Email && c.Heading == picked.Email || !c.Email && c.Heading == picked.ID)
@@ -157,6 +158,11 @@ func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (shee
 		}
 		if failure == nil {
 			break
+		}
+	}
+	if more := withIssued(candidates); !slices.Equal(more, candidates) {
+		if next, failure := t.readWith(meter, more); failure == nil {
+			sheet, candidates, err = next, more, nil
 		}
 	}
 	if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultColumns && len(candidates) > 0 {
