@@ -34,6 +34,8 @@
 /glossary#vote:
   - en: How does a server decide whom to vote for?
     zh: 节点投票的规则和条件是什么？
+  - en: When does a server refuse a vote request?
+    zh: 服务器什么时候会拒绝投票请求？
 /glossary#applied:
   - en: What is the difference between committed and applied, or commitIndex and lastApplied?
     zh: commit 和 apply（commitIndex 和 lastApplied）有什么区别？
@@ -80,6 +82,8 @@
   - en: How do I assign homework and see my students' results?
     zh: 如何布置作业、查看学生的成绩？
 /progress:
+  - en: Where is my progress saved?
+    zh: 我的学习进度保存在哪里？
   - en: How do I continue the course on another device?
     zh: 如何换一台设备继续学习？
 /trace#logs:
