@@ -158,10 +158,11 @@ func (r *recorder) behindEnd(i int) []*faults.Suspect {
 	if !campaign.Started.Exists() {
 		return slices.Concat(r.shortageAt(end.At-r.LeadUp()/2), r.shortageAt(end.At-1))
 	}
-	return r.where(func(x *faults.Suspect) bool {
+	// The rival may be stranded on the leader's side of a partition.
+	return append(r.shortageAt(end.At-1), r.where(func(x *faults.Suspect) bool {
 		isBetween := (x.Code == "cut" || x.Code == "loss") && separates(x.Code, &x.Facts, l.Server, campaign.Server)
 		return (isBetween || x.Code == "frozen" && x.Isolates(l.Server)) && x.At <= campaign.Started.At && x.Overlaps(campaign.Started.At-r.LeadUp()/2)
-	})
+	})...)
 }
 
 // pastOutages returns the outages that bore on the question at the time, other than those that the present has.
@@ -220,11 +221,10 @@ func (r *recorder) episodes(found []*faults.Suspect) (all []answer.Culprit) {
 	return all
 }
 
-// endsWhole reports whether an outage was in force everywhere until its end, and didn't go on as another one.
+// endsWhole reports whether an outage was in force everywhere until its end, and that no part of it went on as another one.
 func (r *recorder) endsWhole(c *answer.Culprit) bool {
 	goesOn := func(x *faults.Suspect) bool {
-		return slices.Contains(outages, x.Code) && x.At == c.Until && len(x.Links) > 0 == (len(c.Links) > 0) && overlap(&c.Facts, &x.Facts) &&
-			!slices.ContainsFunc(c.Links, func(l [2]raft.NodeID) bool { return !slices.Contains(x.Links, l) })
+		return slices.Contains(outages, x.Code) && x.At == c.Until && len(x.Links) > 0 == (len(c.Links) > 0) && overlap(&c.Facts, &x.Facts)
 	}
 	for _, given := range r.History.Commands {
 		if c.Code == "cut" && given.Action.Do == sim.DoHeal && given.At >= c.At && given.At < c.Until {
