@@ -54,3 +54,9 @@ test("a button does only the steps that its label has room for", () => {
     ...restarts.slice(0, 3),
   ]);
 });
+
+test("a card that blames a partition offers to heal it before it offers to stop the losses", () => {
+  const stop = claim([{ do: "network", loss: 0 }], { obstacle: true, deeds: ["Stop dropping messages"] });
+  const heal = claim([{ do: "healAll" }], { obstacle: true, deeds: ["Heal the network"] });
+  assert.deepEqual(repair("split", [stop, heal]), ["Heal the network", { do: "healAll" }]);
+});

@@ -43,9 +43,10 @@ function stepsIn({ claims, principle }: Answer, { point }: Story): readonly Step
   const steps = sources.flatMap(({ remedies = [], deeds = [], take }) =>
     remedies.slice(0, take).map((command, i) => ({ command, label: deeds[i] ?? command.do })),
   );
-  // The button may have room for only one step, so the one for the cause on the card goes first.
-  const isForCause = ({ command }: Step): number => Number(blamesTimeout && command.do === "network");
-  return steps.sort((a, b) => isForCause(b) - isForCause(a));
+  // The button may have room for only one step. The one for the cause on the card goes first, and losses aren't that cause.
+  const rank = ({ command }: Step): number =>
+    command.do !== "network" ? 0 : blamesTimeout ? -1 : Number(command.loss === 0);
+  return steps.sort((a, b) => rank(a) - rank(b));
 }
 
 /** Names the steps that move a slider as Settings does. It has one slider for the latency and the jitter. */
