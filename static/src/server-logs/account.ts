@@ -126,6 +126,7 @@ export type Limit =
   | "unread"
   | "unused"
   | "excerpt"
+  | "filtered"
   | "followerTerms"
   | "stateTrace"
   | "noCommits";

@@ -67,10 +67,14 @@ test("Consul's and Vault's logs, cut off during a failure, end in that failure",
   assert.doesNotMatch(headline(until("vault-text", "02:47:41")) ?? "", /as the leader/);
 });
 
-test("logs that were filtered to warnings say nothing about how they end", () => {
+test("logs that were filtered to warnings say nothing about how they end, and say why", () => {
+  const warns = (logs: readonly string[]): boolean | undefined =>
+    read(...logs)?.clusters[0]?.limits.some(({ code }) => code === "filtered");
   const isWarning = (line: string): boolean => /"(?:warn|error)"|\b(?:WARN|ERROR)| [WE] \| /.test(line);
   for (const name of ["etcd-text", "etcd-json", "consul-text", "vault-text"]) {
-    assert.deepEqual(codes(...sample(name).map((log) => log.split("\n").filter(isWarning).join("\n"))), [], name);
+    const filtered = sample(name).map((log) => log.split("\n").filter(isWarning).join("\n"));
+    assert.deepEqual(codes(...filtered), [], name);
+    assert.deepEqual([warns(filtered), warns(sample(name))], [true, false], name);
   }
 });
 

@@ -15,7 +15,7 @@ import { isOver, viewsOf } from "./views";
 export type Statement = Phrase<Ending> & { readonly evidence: readonly Entry[] };
 
 /** Starts, elections and reconnections are logged below the level of warnings. */
-function isFiltered({ entries }: Server): boolean {
+export function isFiltered({ entries }: Server): boolean {
   const isLesser = ({ fact, parsed: { level } }: Entry): boolean =>
     level === "" ? fact !== undefined && fact.kind !== "crash" : !/^(?:warn|err|fatal|panic|crit)/.test(level);
   return entries.length > 0 && !entries.some(isLesser);

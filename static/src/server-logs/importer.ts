@@ -9,7 +9,7 @@ import { clustersOf } from "./clusters";
 import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, rivalsOf } from "./elections";
-import { endingOf, openingOf } from "./ending";
+import { endingOf, isFiltered, openingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
@@ -250,6 +250,8 @@ function limitsOf(
   const namesOf = (matches: (server: Server) => boolean): string[] => servers.filter(matches).map(({ name }) => name);
   const missing = namesOf(({ entries: own }) => own.length === 0);
   const anonymous = namesOf((server) => server.anonymous);
+  const filtered = namesOf(isFiltered);
+  if (filtered.length > 0) add("filtered", { servers: filtered });
   if (missing.length > 0) add("missingServers", { servers: missing });
   if (anonymous.length > 0) add("anonymous", { servers: anonymous });
   add(family === "tla" || family === "ccf" ? "stateTrace" : "electionsOnly");
