@@ -36,12 +36,16 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const deeds = facts.lines.filter(({ isDeed }) => isDeed);
   const acts = deeds.filter(({ event }) => event.at >= from);
   const action = joined(acts.flatMap((deed) => sentencesOf(deed, past, from, words)));
-  const news = lines.filter(({ event }) => event && event.at >= from && deeds.every((deed) => deed.event !== event));
-  const results = lines.filter((line) => line.event === undefined || news.includes(line));
+  // The card recalls a leader's crash after each later action, but the story has told it.
+  const news = lines
+    .filter(({ event }) => event && event.at >= from && deeds.every((deed) => deed.event !== event))
+    .filter((line) => factOf(line)?.kind !== "absent");
   const turns = news.filter((line) => isPlotTurn(factOf(line) ?? { kind: "now" }));
   // A point that the previous chapter has made is replaced by what has happened since.
   const previous = from > past.first ? tellAt(from - 1) : undefined;
   const isOld = previous?.title === title;
+  const isStale = (line: ToldLine): boolean => isOld && previous?.point?.text === line.text;
+  const results = lines.filter((line) => (line.event === undefined && !isStale(line)) || news.includes(line));
   const isRepeated =
     previous && (previous.point?.text === point?.text || (isOld && previous.facts.point?.kind === facts.point?.kind));
   // The story's switch or warning already says that a rule is off.
@@ -54,7 +58,9 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const isOfOther = [acts, turns.flatMap((turn) => factOf(turn) ?? [])].some((some) =>
     isOfOtherRequest(facts.headline, some),
   );
-  const isSilent = isRuleOff || isAside || repeatsAction || isOfOther;
+  // After an action, an old change of leader would read as its result.
+  const goesOn = isOld && (acts.length === 0 ? turns.length > 0 : facts.headline.kind === "twoLeaders");
+  const isSilent = isRuleOff || isAside || repeatsAction || isOfOther || goesOn;
   const headline = isSilent ? "" : words.t("ui.chapters.headline", { title });
   const untold = turns.filter((turn) => isSilent || !states(facts.headline, factOf(turn)));
   // A new leader implies that the old one is gone.

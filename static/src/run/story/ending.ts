@@ -54,6 +54,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   unanswered: ["readBlocked"],
   committed: ["retried", "inherited", "committed"],
   overwrittenRetried: ["retried"],
+  unseated: ["steppedDown"],
   replaced: ["won", "wonJoint"],
   noWinner: ["splitVote"],
   splitVote: ["splitVote"],

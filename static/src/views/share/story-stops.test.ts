@@ -92,3 +92,32 @@ test("a story of a workload says how its clients fared", () => {
   const captions = captionsOf(706, [{ at: 1_000_000, do: "workload", clients: 2, rate: 10 }], 5_000_000);
   assertTells(captions, [/^S3 is the leader/, /start a workload.* No acknowledged write was lost/]);
 });
+
+test("a story of harmless losses runs until the leader has outlasted them", () => {
+  const captions = captionsOf(2, [{ at: 1_000_000, do: "network", loss: 0.05 }], 2_000_000);
+  assertTells(captions, [/^S3 is the leader/, /Lost messages: 5%.* enough of the leader's heartbeats arrive/]);
+});
+
+test("a caption doesn't repeat the explanation of the one before", () => {
+  const preVote = { at: 2_000_000, do: "configure", preVote: true };
+  const crash = captionsOf(2, [{ at: 1_000_000, do: "crash", server: "S1" }, preVote], 2_100_000);
+  assertTells(crash, [/^S3 is the leader/, /With S1 down/, /PreVote: on\)\. S3 is still the leader\.$/]);
+  const split = captionsOf(2, [{ at: 1_000_000, do: "partition", groups: [["S3"]] }, preVote], 2_100_000);
+  assertTells(split, [/^S3 is the leader/, /replaced S3/, /PreVote: on\)\.$/]);
+});
+
+test("a storm has one stop for as long as its headline stays the same", () => {
+  for (const seed of [1, 2, 3, 4]) {
+    const captions = captionsOf(seed, [{ at: 1_000_000, do: "network", loss: 0.4 }], 4_000_000);
+    assert.ok(captions.filter((one) => one.includes("Leaders don't last")).length <= 1, captions.join("\n"));
+  }
+});
+
+test("a story doesn't call the cut that unseated a leader harmless", () => {
+  const actions = [
+    { at: 1_000_000, do: "network", loss: 0.2 },
+    { at: 1_400_000, do: "cut", from: "S3", to: "S1", both: true },
+    write(1_420_000, "S3", "1"),
+  ];
+  assert.match(captionsOf(182, actions, 3_420_000).at(-1) ?? "", /^S2 is the leader now.* S3 .* stepped down\.$/);
+});

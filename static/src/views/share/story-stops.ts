@@ -2,10 +2,11 @@
 
 import type { Past } from "../../run/past";
 import { chaptersOf, isOfOtherRequest, isPlotTurn } from "../../run/story/chapters";
+import type { Line } from "../../run/story/plot";
 import type { Micros } from "../../wire/protocol";
 import { captionOf, captionText } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
-import { storyteller } from "../../words/story";
+import { storyteller, type ToldStory } from "../../words/story";
 import { glyphOf } from "../shared/glyph";
 
 export type Stop = {
@@ -33,13 +34,12 @@ export const longestLag: Micros = 50_000;
 /** An action is a stop only if it leads to nothing or another request ends first, and the end only if it says something new. */
 export function offeredStops(past: Past, end: Micros, words: Translator): readonly Stop[] {
   const chapters = chaptersOf(past);
-  const headlineAt = (at: Micros): string => storyteller(words, true)(past, past.reached(at), past.stateAt(at)).title;
+  const cardAt = (at: Micros): ToldStory => storyteller(words, true)(past, past.reached(at), past.stateAt(at));
+  const headlineAt = (at: Micros): string => cardAt(at).title;
   const stops = chapters.flatMap(({ from, lines }, i) => {
     const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
     const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
-    // A workload has no turning point, and its result takes a while.
-    const isWorkload = lines.some(({ event }) => event.kind === "workload" && event.reason === "started");
-    const shown = isWorkload ? Math.max(from, Math.min(last - lag, from + longestEnding)) : from;
+    const shown = lines.some(takesAWhile) ? Math.max(from, Math.min(last - lag, from + longestEnding)) : from;
     const all = outcomes.length > 0 ? outcomes : [{ turn: shown, kind: "action" }];
     const turns = all.filter(({ turn }) => turn <= last).sort((a, b) => a.turn - b.turn);
     const own = turns.flatMap(({ turn, kind }, n): Omit<Stop, "isResult">[] => {
@@ -50,9 +50,13 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
       return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
     });
     const setbacks = setbackKinds.flatMap((setback) => lines.find(({ kind }) => kind.startsWith(setback)) ?? []);
-    const needed = [...lines.filter(isPlotTurn), ...setbacks].flatMap(
+    const marked = [...lines.filter(isPlotTurn), ...setbacks].flatMap(
       ({ event }) => own.find(({ at }) => at >= event.at) ?? [],
     );
+    // While trouble recurs, the card only counts, so a later stop with the same headline says it all.
+    const isRetold = ({ at }: Pick<Stop, "at">): boolean =>
+      cardAt(at).tally !== undefined && marked.some((one) => one.at > at && headlineAt(one.at) === headlineAt(at));
+    const needed = marked.filter((stop) => !isRetold(stop));
     const isNews = ({ at }: Pick<Stop, "at">): boolean => needed.every((one) => headlineAt(one.at) !== headlineAt(at));
     const offered = own.map((stop) => ({
       ...stop,
@@ -71,6 +75,12 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
   const ending = Math.min(end, (last ?? past.first) + longestEnding);
   if (last !== undefined && headlineAt(last) === headlineAt(ending)) return stops;
   return [...stops, { earliest: ending, at: ending, key: "ending", isResult: true }];
+}
+
+/** A workload and random losses may have no turning point, and need time to show their result. */
+function takesAWhile({ event, changes = [] }: Line): boolean {
+  const startsLosses = changes.some(([name, value]) => name === "loss" && value !== 0);
+  return startsLosses || (event.kind === "workload" && event.reason === "started");
 }
 
 /** The first moment at which the messages have landed, unless the card has moved on by then. */
