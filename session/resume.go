@@ -137,6 +137,9 @@ func (a *actor) adopt(r storedRun) {
 	a.timeline, a.restartReason = r.Timeline, r.RestartReason
 	if r.Lesson != nil {
 		a.startLesson(r.lesson, *r.Lesson)
+		if shown != nil && shown.Lesson != nil { // the page that announced the card may be closed
+			a.progress.showCard(shown.Lesson.Card)
+		}
 	}
 	if shown == nil {
 		a.clock.autoplay = r.Fresh

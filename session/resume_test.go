@@ -313,6 +313,22 @@ func TestALessonIsNotMistakenForFreePlayDuringTheReplay(t *testing.T) {
 	})
 }
 
+func TestALessonResumesOnItsLastCard(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		m.Teach(lessonOf(t))
+		id := create(t, m, Request{Lesson: "first"}).ID()
+		for _, card := range []string{"card/1/0", "card/2/0"} { // the cluster stays where it is
+			mustDo(t, find(t, m, id), `{"do":"card","card":"`+card+`"}`)
+			suspendAll(t, m)
+			s := find(t, m, id)
+			synctest.Wait() // for the replay
+			if got := guidedStateOf(t, s).Lesson.Card; got != card {
+				t.Errorf("the card is %q, want %q", got, card)
+			}
+		}
+	})
+}
+
 func TestALongReplayQueuesUntilACommandNeedsItAndItsMemoryCounts(t *testing.T) {
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		long, short := create(t, m, Request{Seed: ptr[uint64](7)}), create(t, m, Request{})

@@ -17,6 +17,13 @@ type View struct {
 	Lesson        *Progress // nil if there is no lesson
 }
 
+func (p *Progress) card() string {
+	if p == nil {
+		return ""
+	}
+	return p.Card
+}
+
 // Snapshot is what a resumed session shows before its run is replayed: the moment at which it was suspended, with the
 // clock paused.
 type Snapshot struct {

@@ -64,7 +64,7 @@ func (k *session) replay(c *journal.Contents, rebuild func(timeline.Tree) (*time
 	kept := keyframeIn(c)
 	if r.Timeline, err = rebuild(h.tree); err == nil && kept != nil && c.Keyframe.At == c.Reached() && kept.mark == k.marked {
 		if kept.Shown != nil {
-			k.saved = kept.mark
+			k.saved, k.savedCard = kept.mark, kept.Shown.Lesson.card()
 		}
 		if kept.Hash != r.Timeline.Cluster().Hash() {
 			r.Restarted = true

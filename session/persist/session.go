@@ -23,6 +23,7 @@ type session struct {
 	marked    mark      // the mark that is known to be stored
 	unwritten Mark      // the latest position, if it is not in the journal yet; otherwise its Branch is 0
 	saved     mark      // the mark of the last save
+	savedCard string    // its lesson card, which can change while the cluster stands still
 	savedAt   time.Time // time of the last save, or when the session was created or resumed
 	warned    bool      // a failed write was logged; this happens only once until a write succeeds
 }
@@ -190,13 +191,13 @@ func (k *session) SaveAt(now Mark) (at time.Time, due bool) {
 // Save implements Session. After a failure, the next save is due at the usual time.
 func (k *session) Save(at Mark, c *sim.Cluster, seen View) {
 	m := markOf(at)
-	if !k.Stored() || m == k.saved {
+	if !k.Stored() || m == k.saved && seen.Lesson.card() == k.savedCard {
 		return
 	}
 	state := k.store.encodeKeyframe(m, c, seen)
 	k.savedAt = time.Now()
 	if err := k.store.journals.Keep(context.Background(), k.name, k.token, k.at, state); err == nil {
-		k.saved = m
+		k.saved, k.savedCard = m, seen.Lesson.card()
 	} else if !Lost(err) {
 		k.warn("storing a session's state failed", err)
 	}

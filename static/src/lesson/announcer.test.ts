@@ -57,3 +57,9 @@ test("a reloaded teacher's page keeps its own trail, and joins the class's card 
     pressed: 0,
   });
 });
+
+test("after an upgrade, a teacher's trail counts for more than the stored card", () => {
+  const opening = (hasTrail: boolean) => page(true).announcer.hear(card(1), { isOpening: true, hasTrail })?.spot;
+  assert.equal(opening(true), undefined);
+  assert.deepEqual(opening(false), { kind: "card", n: 1, pressed: 0 });
+});

@@ -67,7 +67,10 @@ export class Announcer {
     if (card !== this.#heard && heard.by !== undefined) this.#isPassive = heard.by === "another tab";
     this.#heard = card;
     const knowsTheCard = heard.by === "this tab" && page.hasTrail;
-    return this.#isPassive || (page.isOpening && !knowsTheCard) ? heard : undefined;
+    if (this.#isPassive) return heard;
+    if (!page.isOpening || knowsTheCard) return undefined;
+    // A card without a presenter was stored by an earlier version, and may be older than the trail.
+    return page.hasTrail ? presented() : heard;
   }
 
   /** Repeats the card once a lost connection is back, because the class may have missed it. */

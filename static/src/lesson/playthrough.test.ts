@@ -40,6 +40,7 @@ class Session {
   readonly sent: string[] = [];
   readonly play: Playthrough;
   finished = 0;
+  changes = 0;
   refuses = false;
   /** What the connection loses of each of the next commands. */
   losses: ("command" | "reply" | undefined)[] = [];
@@ -69,7 +70,7 @@ class Session {
           resync: async () => true,
         }),
       isDriven: () => isDriven,
-      changed: () => undefined,
+      changed: () => void this.changes++,
       finished: () => void this.finished++,
     };
     this.play = new Playthrough(step, deck, { openingPages: 0, isLastStep: false, ...frame }, host, saved);
@@ -338,6 +339,7 @@ test("a page that joins a task keeps its moves and its result", async () => {
 
 test("if the server has forgotten the card, a page that joins finds it from the cluster", async () => {
   const session = new Session(guided, {}, [], { at: 300, crashed: ["S1", "S2"], joins: [] });
+  assert.equal(session.changes, 1, "students only get the card if the host hears of it");
   assert.equal(await session.press(), "card/2/0");
   assert.deepEqual(session.sent, []);
 });

@@ -63,6 +63,8 @@ export class Playthrough {
   /** Whether a command is in flight. The cluster can't be judged until it is answered. */
   #busy = false;
   #started = false;
+  /** Whether the host has yet to hear of the spot that `join` took up. */
+  #hasJoined = false;
   #isAtEnd = false;
   /** In a task: the goals and moves at the start of this round, and the timed waits since the last goal. */
   #round = { reached: 0, actions: 0, waits: 0 };
@@ -144,6 +146,10 @@ export class Playthrough {
   /** Reacts to news from the server. */
   update(): void {
     if (this.#busy) return;
+    if (this.#hasJoined) {
+      this.#hasJoined = false;
+      this.#host.changed();
+    }
     if (!this.#started) this.#start();
     else if (this.#exploring) return;
     else if (this.#run !== undefined) this.#followRun(this.#run);
@@ -161,7 +167,7 @@ export class Playthrough {
     const [first = this.#trail[0], ...rest] = this.#trailTo(spot.kind === "exploring" ? left : spot, cluster);
     const card = "n" in spot ? this.#cards[spot.n] : undefined;
     this.#trail = [first, ...rest];
-    this.#started = true;
+    this.#started = this.#hasJoined = true;
     this.#exploring = spot.kind === "exploring";
     this.#pressed = spot.kind === "card" && card?.kind === "act" ? (spot.pressed ?? 0) : 0;
     this.#expected = placeOf(cluster);
