@@ -117,8 +117,10 @@ test("the projector never shows the key, and the private link continues the clas
   assert.equal(laptop.page.url(), page.url());
 
   await laptop.button("ui.class.end").click();
+  const end = await laptop.button("ui.class.end.sure").boundingBox();
   await laptop.button("ui.class.end.sure").click();
-  await laptop.button("ui.class.over.again").waitFor();
+  const again = await laptop.button("ui.class.over.again").boundingBox();
+  assert.ok(end && again && again.x + again.width < end.x, "a double click on End class starts another class");
   await page.reload();
   await teacher.button("ui.class.over.again").waitFor();
   await page.evaluate(() => navigator.clipboard.writeText(""));
@@ -127,6 +129,8 @@ test("the projector never shows the key, and the private link continues the clas
   await page.getByText(words("ui.class.link.copied")).waitFor();
   assert.equal(new URL(await page.evaluate(() => navigator.clipboard.readText())).pathname, link);
   assert.ok(!page.url().includes(key));
+  await page.goto(program.url + link);
+  await teacher.button("ui.class.over.again").waitFor();
 });
 
 /** Runs in the page. Whether all text in some elements has at least a percentage of the window's height. */
@@ -181,4 +185,18 @@ test("a second device opens on the class's card, and either device turns the car
   await shows(lectern, 2);
   await lectern.keyboard.press("PageUp");
   await shows(laptop, 1);
+});
+
+test("a tab that was closed during a run reopens on the card that the run led to", async ({ program, visit }) => {
+  const body = new URLSearchParams({ lesson: "one-lecture", step: "election" });
+  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
+  for (const command of [
+    { do: "card", card: "running/1/0 closed" },
+    { do: "seek", at: 151_483 },
+  ])
+    assert.ok((await fetch(`${url}/do`, { method: "POST", body: JSON.stringify(command) })).ok);
+  const { page } = await visit(url, { reducedMotion: "reduce" });
+  const code = (await page.locator(".join b").innerText()).replace("-", "");
+  const student = await visit(`${program.url}/class/${code}`);
+  for (const one of [page, student.page]) await one.locator('pg-player[data-spot="election card/1/0"]').waitFor();
 });

@@ -131,7 +131,10 @@ export class ClassBar extends View {
     `;
   }
 
-  /** The next class starts a lesson from its beginning, and otherwise gets a copy of the cluster. */
+  /**
+   * The next class starts a lesson from its beginning, and otherwise gets a copy of the cluster. No button takes the place of
+   * End class, where a double click would hit it.
+   */
   #ended(room: Teacher, { lesson, words: { t } }: Model): TemplateResult {
     const again = (): void => (lesson ? post(address("/teach#join"), { lesson: lesson.name }) : post(address(`${here()}/new?class=next#join`)));
     return html`
@@ -139,7 +142,6 @@ export class ClassBar extends View {
         <strong>${t("ui.class.over")}</strong>
         ${chip({ label: t("ui.class.over.students"), look: "small", press: () => this.raise({ kind: "dialog", dialog: "class-roster" }) })}
         ${studentsLink(t)}
-        <span class="gap"></span>
         ${chip({ label: t("ui.class.over.again"), look: "small", press: again })}
       </div>
       <p class="strip"><span>${t("ui.class.link.keep")}</span>${this.#link.view(room, t)}</p>

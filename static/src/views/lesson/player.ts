@@ -306,6 +306,9 @@ export class Player extends PlayerBase {
     if (heard === undefined) return;
     const { spot, left } = heard;
     this.#playthrough?.join(spot, left);
+    // The presenter would have announced the end of its run, so its page was closed.
+    const end = spot?.kind === "running" && this.model ? this.#cards(this.model)[spot.n]?.at : undefined;
+    if (isOpening && end !== undefined && this.#cluster().at >= end) this.#announcer.takeOver();
     const attempts = spot?.kind === "card" ? this.#attemptsAt(spot) : undefined;
     if (attempts !== undefined) attempts.state = spot?.kind === "card" && spot.pressed ? "shown" : "open";
   }
