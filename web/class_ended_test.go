@@ -97,3 +97,15 @@ func TestEndedClassesAreListedWithTheirRostersAfterARestart(t *testing.T) {
 		t.Errorf("without its cluster, the class's page has no roster: %d", a.StatusCode)
 	}
 }
+
+func TestTheTeachPageFoldsItsClasses(t *testing.T) {
+	s, browser := embedSite(t, Options{}), newBrowser(t)
+	for range 3 {
+		s.dismiss(s.startInBrowser(browser, "/teach", ""))
+	}
+	_, teach := s.browse(browser, "/teaching")
+	shown, folded, _ := strings.Cut(teach.body, "<details><summary>Your classes and rosters (3)")
+	if a, b := strings.Count(shown, "/students.csv"), strings.Count(folded, "/students.csv"); a != 0 || b != 3 {
+		t.Errorf("%d classes are shown and %d are folded", a, b)
+	}
+}

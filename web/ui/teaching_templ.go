@@ -687,8 +687,8 @@ func prepared(p *i18n.Printer, class *ClassWay) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		for _, one := range earlier {
-			templ_7745c5c3_Err = taughtClass(p, one).Render(ctx, templ_7745c5c3_Buffer)
+		if len(earlier) > 0 {
+			templ_7745c5c3_Err = taughtClasses(p, earlier).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

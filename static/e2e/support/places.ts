@@ -250,7 +250,12 @@ export const places: readonly Place[] = [
     ),
   },
   { name: "ended class", route: "/teach/{ended}", open: shows(".room") },
-  { name: "ended class on the Teach page", route: "/teaching", after: "/teach/{ended}", open: shows(".taught") },
+  {
+    name: "ended class on the Teach page",
+    route: "/teaching",
+    after: "/teach/{ended}",
+    open: steps(click("#prepared summary"), shows(".taught")),
+  },
   { name: "roster with an open question", route: "{undecided}", open: click('a[href="#roster-columns"]') },
   {
     name: "dialog client, workload",
