@@ -73,6 +73,18 @@ type Sheet struct {
 	Picked   Headings  `json:"picked,omitzero"`
 }
 
+// InUse returns the headings that the list's next version should use. They include those that an earlier version guessed, because
+// students may have joined by them.
+func (s Sheet) InUse() Headings {
+	for _, row := range s.Skipped {
+		if row.Reason == SkipGuessed {
+			id, email, _ := strings.Cut(row.Text, " · ")
+			return Headings{ID: id, Email: cmp.Or(email, id)} // a single heading may be either
+		}
+	}
+	return s.Picked
+}
+
 // ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
 // addresses. picked is from the list's previous version. The work is charged to the budget in ctx. An error is a *RosterError,
 // unless ctx has ended. With FaultAmbiguous, the sheet has a question.

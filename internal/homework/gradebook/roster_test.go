@@ -193,3 +193,20 @@ func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherUploadKeepsTheColumnsThatAnEarlierVersionGuessed(t *testing.T) {
+	for guessed, header := range map[string]string{
+		"UID":           "Name,UID,Email",
+		"Contact":       "Name,Student ID,Contact",
+		"UID · Contact": "Name,UID,Contact",
+	} {
+		sheet := Sheet{Skipped: []SkippedRow{{Row: 1, Reason: SkipGuessed, Text: guessed}}}
+		for range 2 {
+			var err error
+			sheet, err = ReadRoster(t.Context(), []byte(header+"\nAnn Lee,905123401,ann@example.edu\n"), either, sheet.InUse())
+			if err != nil || sheet.People[0].ID != "905123401" || sheet.People[0].Email != "ann@example.edu" || sheet.Question == nil {
+				t.Fatalf("%s: %+v, %v", header, sheet, err)
+			}
+		}
+	}
+}

@@ -85,7 +85,7 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignm
 	if err != nil {
 		return gradebook.Sheet{}, err
 	}
-	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.Picked)
+	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.InUse())
 	if err != nil { // the previous roster stays in force until a question is answered
 		sheet.People, sheet.Skipped = previous.People, previous.Skipped
 	}
