@@ -190,3 +190,14 @@ func TestFilesThatWereSetAsideDoNotStopANightlyBackup(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoreOnlyWarnsOfADamagedLinkOrClass(t *testing.T) {
+	for _, pattern := range []string{"links/*", "classes/*.class"} {
+		dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
+		must(t, os.CopyFS(dir, os.DirFS(filepath.Join(newestFixture, "data"))))
+		files, _ := filepath.Glob(filepath.Join(dir, pattern)) // the pattern is valid
+		must(t, os.Truncate(files[0], 20))
+		playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "everything else")
+		playground(t, nil, "data", "restore", "-data", t.TempDir(), archive).want(t, exitOK, filepath.Base(files[0])[:8])
+	}
+}

@@ -18,22 +18,26 @@ import (
 // DamagedDir is the subdirectory of a data directory for the files that a restore has replaced. Backups leave it out.
 const DamagedDir = "damaged"
 
-// DropDamaged deletes the unusable files of an unpacked backup, and returns them. It also returns the classes and records that
-// were already lost when the backup was made. Copy reports such clusters.
-func DropDamaged(ctx context.Context, unpacked string) (dropped, lost []Damage, err error) {
+// DropDamaged deletes the unusable files of an unpacked backup. The clusters and records among them fail the restore. The links and
+// classes are only lost, because restores of earlier versions succeeded without them. So are the classes and records that were
+// already gone when the backup was made. Copy reports such clusters.
+func DropDamaged(ctx context.Context, unpacked string) (failed, lost []Damage, err error) {
 	all, err := Inspect(ctx, os.DirFS(unpacked))
 	for _, d := range all {
 		if d.corrupt {
-			dropped = append(dropped, d)
 			files, _ := fs.Glob(os.DirFS(unpacked), d.Name) // no server writes a name that is an invalid pattern
 			for _, name := range files {
 				err = errors.Join(err, disk.Remove(filepath.Join(unpacked, name)))
 			}
-		} else if strings.HasPrefix(d.original, ClassesDir+"/") || strings.HasPrefix(d.original, RecordsDir+"/") {
+		}
+		switch top, _, _ := strings.Cut(d.original, "/"); {
+		case top == LinksDir, top == ClassesDir, top == RecordsDir && !d.corrupt:
 			lost = append(lost, d)
+		case d.corrupt:
+			failed = append(failed, d)
 		}
 	}
-	return dropped, lost, err
+	return failed, lost, err
 }
 
 // A Repair is what SetAside has done.
