@@ -152,7 +152,7 @@ func using(candidates []Candidate, isUsed func(Candidate) bool) []Candidate {
 // could otherwise enter nothing that the roster has.
 func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (sheet Sheet, err error) {
 	wasPicked := func(c Candidate) bool {
-		return c.Heading != "" && (c.Email && c.Heading == picked.Email || !c.Email && c.Heading == picked.ID)
+		return c.Heading != "" && (c.Email && strings.EqualFold(c.Heading, picked.Email) || !c.Email && strings.EqualFold(c.Heading, picked.ID))
 	}
 	candidates := using(t.candidates(meter, entered), wasPicked)
 	attempts := [][]Candidate{candidates}

@@ -196,7 +196,7 @@ func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 
 func TestAnotherUploadKeepsTheColumnsThatAnEarlierVersionGuessed(t *testing.T) {
 	for guessed, header := range map[string]string{
-		"UID":           "Name,UID,Email",
+		"UID":           "Name,uid,Email",
 		"Contact":       "Name,Student ID,Contact",
 		"UID · Contact": "Name,UID,Contact",
 	} {
