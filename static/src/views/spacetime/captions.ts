@@ -36,6 +36,8 @@ export type Caption = {
   readonly mark?: DrawnMark;
   /** It names a fault that began out of view, and stays at the left edge while the picture moves. */
   readonly isPinned?: boolean;
+  /** It names a band of failed elections. */
+  readonly isBand?: boolean;
 };
 
 const padding = 6;
@@ -48,7 +50,7 @@ const [mostArrows, mostResults] = [160, 30];
 
 export type Wording = { readonly words: Translator; readonly widthOf: (text: string) => number };
 
-/** No two captions overlap, and only a result covers a symbol. Results choose their places first. */
+/** No two captions overlap, and only a result or a band's label covers a symbol. Results choose their places first. */
 export function captionsOf(picture: Picture, { words, widthOf }: Wording): readonly Caption[] {
   const placed: Caption[] = [];
   const symbols = new Set(picture.marks.filter(({ mark }) => mark.kind !== "learned"));
@@ -65,7 +67,7 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
       if (left < gutter - lead || right > picture.size.width || y > picture.size.height - foot - 5) continue;
       if (placed.some((one) => touches(one.left - 1, one.right + 1, one.y, captionHeight + 1))) continue;
       const under = [...symbols].filter((one) => one !== caption.mark && touches(one.x - 5, one.x + 5, one.y, 13));
-      if (under.some((one) => !caption.mark || !isSideEffect(one))) continue;
+      if (under.some((one) => !(caption.mark || caption.isBand) || !isSideEffect(one))) continue;
       if (!caption.isFilled && !room.allows({ left, right, y })) continue;
       room.take({ left, right, y });
       placed.push({ ...caption, left, right, y });
@@ -87,12 +89,15 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
     place(result, (width) => [x - lead, x - width / 2, x + lead - width, ...after].map((left) => [left, y]));
   }
 
-  for (const { fold, x1, x2 } of picture.bands) {
+  // Zoomed out, not every band has room for a label, so the longest choose first.
+  const lasted = ({ fold }: Picture["bands"][number]): number => fold.end - fold.start;
+  for (const { fold, x1, x2 } of [...picture.bands].sort((a, b) => lasted(b) - lasted(a))) {
     if (fold.failed === undefined || x2 < gutter + 2 * lead) continue;
     const middle = (Math.max(gutter, x1) + x2) / 2;
     const lanes = picture.lanes.filter(({ name }) => fold.failed?.servers.includes(name)).map(({ y }) => y);
     const ys = [lanes[lanes.length >> 1] ?? 0, ...lanes, head / 2];
-    place({ text: failedText(fold.failed, words), color: "candidate", isFilled: true, since: x1 }, (width) =>
+    const text = failedText(fold.failed, words);
+    place({ text, color: "candidate", isFilled: true, isBand: true, since: x1 }, (width) =>
       ys.map((y) => [Math.max(gutter, Math.min(picture.size.width - width, middle - width / 2)), y]),
     );
   }
@@ -160,7 +165,7 @@ function byFan(arrows: readonly DrawnArrow[]): ReadonlyMap<Fan, readonly DrawnAr
 }
 
 function failedText({ terms }: Failed, { t }: Translator): string {
-  if (terms === undefined) return t("ui.spacetime.noWinner");
+  if (terms === undefined) return t("ui.spacetime.failedElection");
   const [from, to] = terms;
   return from === to ? t("ui.spacetime.failedTerm", { term: from }) : t("ui.spacetime.failedTerms", { from, to });
 }

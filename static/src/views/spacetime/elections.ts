@@ -27,7 +27,6 @@ export class Elections {
   /** The election of the request that each link last delivered. A refusal's term doesn't tell which one it answers. */
   readonly #asked = new Map<string, Election | undefined>();
   #streak: Streak | undefined;
-  #lastWon = 0;
 
   constructor(folds: Folds) {
     this.#folds = folds;
@@ -67,7 +66,6 @@ export class Elections {
 
   won(server: ServerName, at: Micros, term: number): void {
     const election = this.#running.get(server);
-    this.#lastWon = Math.max(this.#lastWon, term);
     if (election?.state === "folded") {
       election.state = "drawn";
       this.#folds.unfold(election.start, at);
@@ -96,8 +94,7 @@ export class Elections {
     this.#folds.retract();
   }
 
-  /** Behind a partition, a server can run for a term that the other side has won. */
-  #fail({ server, start, term = 0 }: Election): void {
-    this.#folds.fail(start, server, term > this.#lastWon ? term : undefined);
+  #fail({ server, start, term }: Election): void {
+    this.#folds.fail(start, server, term);
   }
 }

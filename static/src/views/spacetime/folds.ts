@@ -11,10 +11,11 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** The candidates that lost, and their terms. Pre-votes have no terms. */
+/** The candidates that lost. A band has only those of their terms that nobody won and that no earlier band has. */
 export type Failed = {
   readonly servers: readonly ServerName[];
   readonly terms: readonly [first: number, last: number] | undefined;
+  readonly isPreVote: boolean;
 };
 
 /** A stretch without news. Its band is drawn between two positions. */
@@ -61,7 +62,8 @@ export class Folds {
   #bandStart: Micros;
   #beats = 0;
   #lastBeat: Micros | undefined;
-  #lastWin = -Infinity;
+  /** The highest term that has a winner or is in a band. */
+  #toldTerm = 0;
   /** The failed elections since the last band, as they added up. */
   #failures: { readonly at: Micros; readonly failed: Failed }[] = [];
   /** How to go back to before the first tentative news, followed by all other calls since then. */
@@ -122,7 +124,7 @@ export class Folds {
     const isNewTerm = term !== undefined && (term < first || term > last);
     if (servers.includes(server) && !isNewTerm) return;
     const terms = isNewTerm ? ([Math.min(first, term), Math.max(last, term)] as const) : known;
-    this.#failures.push({ at, failed: { servers: [...new Set([...servers, server])], terms } });
+    this.#failures.push({ at, failed: { servers: [...new Set([...servers, server])], terms, isPreVote: !terms } });
   }
 
   /** A folded election has won after all. */
@@ -133,18 +135,19 @@ export class Folds {
   /** A term that has a winner is removed from the bands of the candidates that lost it. */
   won(at: Micros, term: number): void {
     this.#occupy(at, at);
-    for (let i = countWhile(this.#closed, ({ end }) => end <= this.#lastWin); i < this.#closed.length; i++) {
-      const fold = this.#closed[i] as Fold;
-      const [first = 0, last] = fold.failed?.terms ?? [];
-      if (fold.failed && last === term)
-        this.#closed[i] = { ...fold, failed: { ...fold.failed, terms: first < term ? [first, term - 1] : undefined } };
+    for (const [i, fold] of term > this.#toldTerm ? [] : this.#closed.entries()) {
+      const [first = 0, last = 0] = fold.failed?.terms ?? [];
+      if (!fold.failed || term < first || term > last) continue;
+      const terms = first < term ? ([first, term - 1] as const) : above(fold.failed, term).terms;
+      this.#closed[i] = { ...fold, failed: { ...fold.failed, terms } };
     }
-    this.#lastWin = at;
+    this.#toldTerm = Math.max(this.#toldTerm, term);
   }
 
   #occupy(at: Micros, until: Micros): void {
     const fold = this.#open(at);
     if (fold) this.#closed.push(fold);
+    this.#toldTerm = fold?.failed?.terms?.[1] ?? this.#toldTerm;
     if (fold?.failed) this.#failures = this.#failures.filter((later) => later.at >= at);
     if (until > this.#busyUntil) [this.#busyUntil, this.#beats] = [until, 0];
     this.#bandStart = Math.max(this.#bandStart, until + air * this.#flight);
@@ -210,7 +213,8 @@ export class Folds {
     const [bandStart, bandEnd] = [this.#bandStart, end - air * this.#flight];
     const hops = (bandEnd - bandStart) / this.#flight;
     if (hops <= bandWidth) return undefined;
-    const failed = this.#failures[countWhile(this.#failures, ({ at }) => at < end) - 1]?.failed;
+    const failure = this.#failures[countWhile(this.#failures, ({ at }) => at < end) - 1];
+    const failed = failure && above(failure.failed, this.#toldTerm);
     const from = this.#positionOf(bandStart);
     const to = from + (failed ? Math.min(failedWidth, hops) : bandWidth) * this.hop;
     const beats = this.#beats - Number(this.#lastBeat === end);
@@ -222,6 +226,12 @@ export class Folds {
     const last = this.#closed.at(-1);
     return last ? last.to + (at - last.bandEnd) * last.rate : at;
   }
+}
+
+/** Keeps only the terms above a given one. */
+function above(failed: Failed, term: number): Failed {
+  const [first = 0, last = 0] = failed.terms ?? [];
+  return { ...failed, terms: last > term ? [Math.max(first, term + 1), last] : undefined };
 }
 
 /** How many items pass a test that holds up to some point of the list. */

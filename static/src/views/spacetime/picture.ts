@@ -190,7 +190,7 @@ function barsOf(chart: Chart, stretches: readonly Stretch[], storms: readonly Fo
       });
       const [failed, next] = [storms[i]?.failed, stretches[i + 1]?.[0]];
       if (before === undefined || failed === undefined || next === undefined) continue;
-      const look = !failed.servers.includes(server) ? before.look : failed.terms ? "candidate" : "preCandidate";
+      const look = !failed.servers.includes(server) ? before.look : failed.isPreVote ? "preCandidate" : "candidate";
       drawn.push({ bar: { start: end, end: next, look, term: 0 }, y, x1: x(end), x2: x(next), newTerm: false });
     }
   }

@@ -127,6 +127,11 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     await run.do({ do: "network", loss: 0.5 }, 300);
     for (const value of [1, 2, 3]) await run.do(write(value), 1200);
   },
+  // The majority later wins terms that the isolated server has already lost.
+  async lossBehindPartition(run) {
+    await run.do({ do: "partition", groups: [run.followers.slice(0, 1)] }, 2000);
+    await run.do({ do: "network", loss: 0.5 }, 3000);
+  },
   async partition(run) {
     await run.do({ do: "partition", groups: [run.followers.slice(0, 2)] }, 1000);
     await run.do({ do: "freeze", server: run.followers[2] ?? "" }, 100);
@@ -138,13 +143,17 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
   },
 };
 
-function checkScreen({ events, before }: Run, { bands, arrows, captions, lanes, marks }: Drawing): void {
+function checkScreen({ events, before }: Run, { bands, bars, arrows, captions, lanes, marks }: Drawing): void {
   const wins = events.flatMap((one) => (one.kind === "role" && one.to === "leader" ? one : []));
+  let named = 0;
   for (const { fold } of bands) {
     const [first = 0, last = 0] = fold.failed?.terms ?? [];
+    assert.ok(first === 0 || first > named, `two bands name term ${first}`);
+    named = Math.max(named, last);
     assert.ok(!wins.some(({ term }) => first <= term && term <= last), `terms ${first}–${last} had a winner`);
     assert.ok(!wins.some(({ at }) => fold.bandStart < at && at < fold.bandEnd), "a band hides a win");
   }
+  assert.ok(!bars.some(({ bar }) => bar.look === "preCandidate"), "PreVote is off");
   for (const drawn of arrows) {
     const { arrow, y2 } = drawn;
     for (const label of captions.filter(({ isFilled }) => !isFilled))
@@ -185,6 +194,14 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
               arrows.some((one) => hiddenBy(label, one) > 0),
               `zoomed out, "${label.text}" is on no arrow`,
             );
+        const whole = run.screens(120, 6).at(-1) as Drawing;
+        const [longest] = whole.bands
+          .filter(({ fold, x1 }) => fold.failed && x1 > gutter + 10)
+          .sort((a, b) => b.fold.end - b.fold.start - (a.fold.end - a.fold.start));
+        assert.ok(
+          !longest || whole.captions.some(({ since }) => since === longest.x1),
+          "the longest band has no label",
+        );
         const drawn = screens.flatMap(({ arrows }) => arrows.map(({ arrow }) => arrow.election));
         for (const win of run.events) {
           if (win.kind !== "role" || win.to !== "leader") continue;
