@@ -81,6 +81,16 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
   assert.deepEqual(await coveredServers(v.page), []);
 });
 
+test("on a laptop, all four sliders are in view below State", async ({ still }) => {
+  const v = await still({ viewport: { width: 1280, height: 720 } }, { panels: ["state", "settings"] });
+  await v.act({ do: "seek", at: 600_000 });
+  await v.act({ do: "write", key: "x", value: "1" });
+  await v.act({ do: "seek", at: 900_000 });
+  await v.passes(900_000);
+  const [controls, loss] = [await panel(v).locator(".controls").boundingBox(), await fields(v, "loss").boundingBox()];
+  assert.ok(controls && loss && loss.y + loss.height <= controls.y + controls.height, JSON.stringify([controls, loss]));
+});
+
 test("one gesture is one Undo, and the controls follow the clock", async ({ still }) => {
   const v = await still({ viewport: { width: 1366, height: 650 } });
   await v.elect();
