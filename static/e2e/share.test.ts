@@ -111,6 +111,11 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.equal(png.readUInt32BE(16), 2400, "twice as wide as the picture");
 
   await dialog.getByLabel(words("ui.share.more")).check();
+  const previewing = v.page.waitForResponse(/\/events\?/);
+  await dialog.locator("[name=other]").selectOption("events");
+  assert.equal((await (await previewing).text()).trim().split("\n").length, 30, "the preview needs only the start");
+  await dialog.locator("[name=other]").selectOption("porcupine.html");
+  await dialog.locator(".preview").getByText(words("ui.share.file.porcupine.use")).waitFor();
   for (const [name, begins] of [["events.ndjson", "{\"seq\":1,"], ["scenario.json", "{\"version\":1,"], ["sequence.mmd", "sequenceDiagram"], ["shiviz.log", ""], ["porcupine.html", "<!doctype html>"]] as const) {
     const file = v.page.waitForEvent("download");
     await dialog.locator("[name=other]").selectOption(name.replace(/\.(nd)?json$/, ""));

@@ -25,6 +25,9 @@ const others = {
   "porcupine.html": ["ui.share.file.porcupine", "ui.share.file.porcupine.use"],
 } as const;
 
+/** A long run has megabytes of events. */
+const previewedEvents = 30;
+
 const formatNames = { png: "PNG", svg: "SVG", gif: "GIF", webm: "WebM" } as const;
 
 type Choices = Required<Picture> & {
@@ -115,14 +118,17 @@ export class DownloadTab {
         : other === "step"
           ? goal?.path && `${base}/${goal.path}`
           : fileUrl(base, other, range, heartbeats);
+    // Porcupine's page needs its own scripts to show anything, so its description takes the preview's place.
+    const use = html`<p class="hint">${t(others[other][1])}</p>`;
     const choices = html`
       <div class="fields">${this.#pick(host, "other", t("ui.share.what"), Object.keys(others) as Choices["other"][], (one) => t(others[one][0]))}</div>
-      <p class="hint">${t(others[other][1])}</p>
+      ${other === "porcupine.html" ? nothing : use}
       ${other === "story" || other === "scenario" || other === "events" ? nothing : this.#rangeField(host)}
       ${other === "sequence.mmd" || other === "shiviz.log" ? this.#checkbox(host, "heartbeats") : goal?.field}
     `;
-    const shown = goal ? pictureUrl(base, { ...this.#chosen, picture: "stage" }, goal.at ?? range.to, range) : url;
-    const preview = (other === "story" && host.noStory) || host.preview(shown);
+    const start = other === "events" ? `${url}&limit=${previewedEvents}` : url;
+    const shown = goal ? pictureUrl(base, { ...this.#chosen, picture: "stage" }, goal.at ?? range.to, range) : start;
+    const preview = other === "porcupine.html" ? use : (other === "story" && host.noStory) || host.preview(shown);
     return { choices, preview, actions: [downloading(host, t("ui.share.export.do"), url)] };
   }
 
