@@ -55,12 +55,16 @@ export function tabs(current: Tab, { words: { t }, lesson }: Model, choose: (tab
   return html`<div class="share-tabs">${(["story", "link", "embed", "export"] as const).map(button)}</div>`;
 }
 
+/** The preview comes last, so that Tab reaches the buttons without going through its controls. */
 export function frame({ choices, preview, actions }: Pane, status: string): TemplateResult {
   const button = ({ label, press, copies }: Action, i: number): TemplateResult =>
     html`<button class="press ${i === 0 ? "main" : ""}" type="button" data-copy=${copies ?? nothing} ?disabled=${!press} @click=${() => press?.()}>${label}</button>`;
   return html`
-    <div class="pane"><div class="choices">${choices}</div><div class="preview">${preview}</div></div>
-    <footer><p class="done" role="status">${status}</p>${actions.map(button)}</footer>
+    <div class="pane">
+      <div class="choices">${choices}</div>
+      <footer><p class="done" role="status">${status}</p>${actions.map(button)}</footer>
+      <div class="preview">${preview}</div>
+    </div>
   `;
 }
 
