@@ -250,11 +250,13 @@ export const places: readonly Place[] = [
     ),
   },
   { name: "ended class", route: "/teach/{ended}", open: shows(".room") },
+  { name: "ended class on the Teach page", route: "/teaching", after: "/teach/{ended}", open: shows("#prepared") },
   {
-    name: "ended class on the Teach page",
+    name: "ended class in the Teach page's list",
     route: "/teaching",
     after: "/teach/{ended}",
     open: steps(click("#prepared summary"), shows(".taught")),
+    within: "#prepared details",
   },
   { name: "roster with an open question", route: "{undecided}", open: click('a[href="#roster-columns"]') },
   {
