@@ -88,9 +88,12 @@ func TestShortAnswerStatesWhatBearsOnTheQuestionOnce(t *testing.T) {
 		"a partition that is over": {5, `
 			1000 "partition","groups":[["S1"]]
 			2500 "healAll"`, 3000, change, "S1 was cut off from S2, S3, S4 and S5 until 2.5 s", ""},
-		"a partition that goes on in part": {5, `
+		"one partition after another": {5, `
 			1000 "partition","groups":[["S1"]]
-			2500 "partition","groups":[["S1","S2"]]`, 2510, change, "S1 was cut off", "until"},
+			2500 "partition","groups":[["S1","S2"]]`, 2510, change, "S1 was cut off .* until 2.5 s", ""},
+		"a candidate crashes after deposing the leader": {5, `
+			1000 "transfer","to":"S4"
+			1020 "crash","server":"S4"`, 1120, leader, "S4 is down", ""},
 		"a follower deposes the leader on the smaller side": {5, `
 			1000 "partition","groups":[["S1","S2"]]
 			1010 "network","from":"S1","to":"S2","latency":400000`, 3000, change, "S1 and S2 (were|are) cut off", ""},

@@ -115,7 +115,10 @@ func (r *recorder) presentOutages() (all []answer.Culprit) {
 		holdsBack := r.isAbout("lagging") && (len(f.Links) == 0 && slices.Contains(f.Servers, id) || leader != nil && separates(code, f, leader.ID, id))
 		isBlamed := slices.ContainsFunc(r.a.Causes, func(c answer.Culprit) bool { return c.Code == code && c.Until == 0 && overlap(&c.Facts, f) })
 		isAdvised := slices.ContainsFunc(r.a.Claims, func(c answer.Claim) bool { return isFault(&c) && c.Code == code && overlap(&c.Facts, f) })
-		return lacks && isAt(f, r.isVoter) || holdsBack || isBlamed || isAdvised
+		// The server that deposed the leader would usually have replaced it.
+		isRival := leader == nil && len(f.Links) == 0 &&
+			slices.ContainsFunc(r.ended, func(i int) bool { return slices.Contains(f.Servers, r.History.Leaders[i].Deposing.Server) })
+		return lacks && isAt(f, r.isVoter) || holdsBack || isBlamed || isAdvised || isRival
 	}
 	for _, code := range []string{"down", "frozen"} {
 		if ids := r.Where(func(s *view.Server) bool {
@@ -221,10 +224,11 @@ func (r *recorder) episodes(found []*faults.Suspect) (all []answer.Culprit) {
 	return all
 }
 
-// endsWhole reports whether an outage was in force everywhere until its end, and that no part of it went on as another one.
+// endsWhole reports whether an outage was in force everywhere until its end, and didn't go on as another one.
 func (r *recorder) endsWhole(c *answer.Culprit) bool {
 	goesOn := func(x *faults.Suspect) bool {
-		return slices.Contains(outages, x.Code) && x.At == c.Until && len(x.Links) > 0 == (len(c.Links) > 0) && overlap(&c.Facts, &x.Facts)
+		return slices.Contains(outages, x.Code) && x.At == c.Until && len(x.Links) > 0 == (len(c.Links) > 0) && overlap(&c.Facts, &x.Facts) &&
+			!slices.ContainsFunc(c.Links, func(l [2]raft.NodeID) bool { return !slices.Contains(x.Links, l) })
 	}
 	for _, given := range r.History.Commands {
 		if c.Code == "cut" && given.Action.Do == sim.DoHeal && given.At >= c.At && given.At < c.Until {
