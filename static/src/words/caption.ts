@@ -59,7 +59,7 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
     isOfOtherRequest(facts.headline, some),
   );
   // After an action, an old change of leader would read as its result.
-  const goesOn = isOld && (acts.length === 0 ? turns.length > 0 : facts.headline.kind === "twoLeaders");
+  const goesOn = isOld && (acts.length === 0 ? detail !== undefined : facts.headline.kind === "twoLeaders");
   const isSilent = isRuleOff || isAside || repeatsAction || isOfOther || goesOn;
   const headline = isSilent ? "" : words.t("ui.chapters.headline", { title });
   const untold = turns.filter((turn) => isSilent || !states(facts.headline, factOf(turn)));

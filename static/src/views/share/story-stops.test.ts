@@ -121,3 +121,14 @@ test("a story doesn't call the cut that unseated a leader harmless", () => {
   ];
   assert.match(captionsOf(182, actions, 3_420_000).at(-1) ?? "", /^S2 is the leader now.* S3 .* stepped down\.$/);
 });
+
+test("a story of a crash under a workload says what it cost the clients", () => {
+  const actions = [
+    { at: 1_000_000, do: "workload", clients: 2, rate: 10 },
+    { at: 1_020_000, do: "crash", server: "S3" },
+  ];
+  assertTells(captionsOf(2, actions, 3_000_000).slice(2), [
+    /^S3 crashed/,
+    /^The workload's clients waited up to \d{3}\sms/,
+  ]);
+});

@@ -39,8 +39,12 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
   const stops = chapters.flatMap(({ from, lines }, i) => {
     const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
     const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
-    const shown = lines.some(takesAWhile) ? Math.max(from, Math.min(last - lag, from + longestEnding)) : from;
-    const all = outcomes.length > 0 ? outcomes : [{ turn: shown, kind: "action" }];
+    const later = Math.max(from, Math.min(last - lag, from + longestEnding));
+    const action = { turn: lines.some(takesAWhile) ? later : from, kind: "action" };
+    // A workload's clients feel a turning point only when their requests end.
+    const tellsLoad = (at: Micros): boolean => cardAt(at).facts.point?.kind.startsWith("workload") === true;
+    const hasAftermath = outcomes.every(({ turn }) => turn + longestLag < later) && tellsLoad(later);
+    const all = outcomes.length > 0 ? [...outcomes, ...(hasAftermath ? [{ ...action, turn: later }] : [])] : [action];
     const turns = all.filter(({ turn }) => turn <= last).sort((a, b) => a.turn - b.turn);
     const own = turns.flatMap(({ turn, kind }, n): Omit<Stop, "isResult">[] => {
       const next = turns[n + 1]?.turn ?? Infinity;
@@ -60,7 +64,7 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
     const isNews = ({ at }: Pick<Stop, "at">): boolean => needed.every((one) => headlineAt(one.at) !== headlineAt(at));
     const offered = own.map((stop) => ({
       ...stop,
-      isResult: needed.includes(stop) || (stop === own.at(-1) && isNews(stop)),
+      isResult: needed.includes(stop) || (stop === own.at(-1) && (hasAftermath || isNews(stop))),
     }));
     // In one caption, the result of an earlier request would read as the result of this one.
     const deeds = lines.filter(({ isDeed }) => isDeed);
