@@ -229,8 +229,8 @@ test("the tabs, the close button and the one primary button stay in place, and a
   // A laptop at 200% and at 400% zoom.
   for (const [width, height] of [[640, 330], [320, 180]] as const) {
     await v.page.setViewportSize({ width, height });
-    const [footer, title] = await Promise.all(["footer", "[name=title]"].map((part) => dialog.locator(part).boundingBox()));
-    assert.ok(footer && title && title.y + title.height <= footer.y, `the preview hides the choices at ${width}x${height}`);
+    const [pane, title] = await Promise.all([".pane", "[name=title]"].map((part) => dialog.locator(part).boundingBox()));
+    assert.ok(pane && title && title.y + title.height <= pane.y + pane.height, `the preview hides the choices at ${width}x${height}`);
   }
   for (const viewport of [{ width: 390, height: 664 }, { width: 1366, height: 768 }]) {
     await v.page.setViewportSize(viewport);

@@ -62,9 +62,10 @@ export function frame({ choices, preview, actions }: Pane, status: string): Temp
   return html`
     <div class="pane">
       <div class="choices">${choices}</div>
-      <footer><p class="done" role="status">${status}</p>${actions.map(button)}</footer>
+      <footer>${actions.map(button)}</footer>
       <div class="preview">${preview}</div>
     </div>
+    <p class="done" role="status">${status}</p>
   `;
 }
 
