@@ -1,1 +1,1 @@
-import{od as r,ud as a,vd as t}from"./chunk-XSYLE7KQ.js";await a();t(r());
+import{od as r,ud as a,vd as t}from"./chunk-4FKDYQUW.js";await a();t(r());
