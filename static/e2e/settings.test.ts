@@ -235,6 +235,24 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
   }
 });
 
+test("on a phone, Settings fits between the ring and the tour's buttons", async ({ program, visit }) => {
+  const v = await visit(program.url, phone);
+  await v.page.locator("pg-tour[data-on]").waitFor();
+  await v.open("settings");
+  const parts = ["pg-ring", ".panel[data-name=settings]", "pg-tour .leave", "pg-tour .go"];
+  for (const height of [664, 620, 553]) {
+    await v.page.setViewportSize({ width: 390, height });
+    let above = 0;
+    for (const part of parts) {
+      const box = await v.page.locator(part).boundingBox();
+      assert.ok(box && box.y >= above - 1, `${part} at ${height} px`);
+      above = box.y + box.height;
+    }
+    const bench = await v.page.locator(".bench").boundingBox();
+    assert.ok(bench && above <= bench.y + bench.height, `the main button at ${height} px`);
+  }
+});
+
 test("a lesson's task has the settings of its move next to the ring", async ({ program, visit }) => {
   const v = await visit(`${program.url}/lessons/stay-in-office`, phone);
   const move = v.button("ui.player.offer.options");
