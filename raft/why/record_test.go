@@ -97,6 +97,9 @@ func TestShortAnswerStatesWhatBearsOnTheQuestionOnce(t *testing.T) {
 		"a follower deposes the leader on the smaller side": {5, `
 			1000 "partition","groups":[["S1","S2"]]
 			1010 "network","from":"S1","to":"S2","latency":400000`, 3000, change, "S1 and S2 (were|are) cut off", ""},
+		"a timeout after the leader was replaced": {5, `
+			1000 "partition","groups":[["S1","S2"]]
+			2000 "timeout","server":"S2"`, 2400, change, "S1 and S2 were cut off", "time out"},
 		"no majority": {5, `
 			1000 "crash","server":"S2"
 			1000 "crash","server":"S3"

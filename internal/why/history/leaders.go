@@ -164,7 +164,8 @@ func (h *History) endLeadership(e *sim.Event, how answer.Facts) {
 		if l := &h.Leaders[i]; l.Server == e.Server {
 			if !l.Ended.Exists() {
 				l.Ended, l.End, l.Deposing = citation(e), how, h.firstCampaign[how.PeerTerm]
-				if own := h.campaigns[how.Peer]; own.Term == how.PeerTerm { // a server that is cut off may have had that term first
+				// A server that is cut off may have had that term first. After a later leader's election, the peer only brings the news.
+				if own := h.campaigns[how.Peer]; own.Term == how.PeerTerm && i == len(h.Leaders)-1 {
 					l.Deposing = own
 				}
 			}
