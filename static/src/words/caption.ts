@@ -22,6 +22,8 @@ const stated: Partial<Record<Headline, RegExp>> = {
   led: /^won(Joint)?$/,
   replaced: /^won(Joint)?$/,
   twoLeaders: /^won(Joint)?$/,
+  unseated: /^won(Joint)?$/,
+  reelected: /^won(Joint)?$/,
   stranded: /^stranded/,
   committed: /^committed(Joint)?$/,
   slow: /^committed(Joint)?$/,
@@ -83,9 +85,10 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   return versions.find(fits) ?? { action: "", headline, detail: "" };
 }
 
-function states({ kind, leader, requests = [] }: Claim<Headline>, turn: Line | undefined): boolean {
+function states({ kind, leader, result, requests = [] }: Claim<Headline>, turn: Line | undefined): boolean {
   if (turn === undefined || !stated[kind]?.test(turn.kind)) return false;
-  return turn.requests?.every(({ id }) => requests.some((one) => one.id === id)) ?? turn.leader === leader;
+  // A headline about an unseated leader has its successor as the result.
+  return turn.requests?.every(({ id }) => requests.some((one) => one.id === id)) ?? turn.leader === (result ?? leader);
 }
 
 /** Whether a headline is about servers or requests that a line doesn't mention. */

@@ -132,3 +132,8 @@ test("a story of a crash under a workload says what it cost the clients", () => 
     /^The workload's clients waited up to \d{3}\sms/,
   ]);
 });
+
+test("a story of a removed server says why it unseats the leader", () => {
+  const captions = captionsOf(841, [{ at: 1_000_000, do: "removeServer", server: "S5" }], 2_000_000);
+  assert.match(captions.join("\n"), /S5 never learned that it was removed/);
+});
