@@ -43,7 +43,7 @@ function stepsIn({ claims, principle }: Answer, { point }: Story): readonly Step
   const steps = sources.flatMap(({ remedies = [], deeds = [], take }) =>
     remedies.slice(0, take).map((command, i) => ({ command, label: deeds[i] ?? command.do })),
   );
-  // The button may have room for only one step. The one for the cause on the card goes first, and losses aren't that cause.
+  // The button may have room for only one step. The step for the card's cause goes first, and stopping the losses last.
   const rank = ({ command }: Step): number =>
     command.do !== "network" ? 0 : blamesTimeout ? -1 : Number(command.loss === 0);
   return steps.sort((a, b) => rank(a) - rank(b));

@@ -1,11 +1,11 @@
-// Tells a lesson's viewers which card it is on, and decides which of a teacher's devices does the telling.
+// Announces a lesson's current card to its viewers, and decides which of a teacher's devices presents.
 
 import type { Course } from "../wire/protocol";
 import type { Presented } from "./presenter";
 import { presented, presenting } from "./presenter";
 
 export type AnnouncerHost = {
-  /** Only a teacher's page can be open, with control, on several devices that each have a card. */
+  /** Only a teacher can present from several devices. */
   readonly isTeacher: () => boolean;
   /** The end of the trail, to which Explore returns. */
   readonly lastSpot: () => string | undefined;
@@ -50,7 +50,7 @@ export class Announcer {
     return this.#host.send(this.#host.isTeacher() ? presenting(card, this.#host.lastSpot()) : card);
   }
 
-  /** Makes the next card news, whichever it is. */
+  /** Forgets the last announcement, so that the next card is sent even if it is the same. */
   reset(): void {
     this.#announced = "";
   }

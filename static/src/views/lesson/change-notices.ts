@@ -1,4 +1,4 @@
-// What a learner is told when the author has changed or removed their lesson.
+// The notices that a learner sees after the author has changed or removed a lesson.
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";

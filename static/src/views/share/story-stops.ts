@@ -41,7 +41,7 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
     const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
     const later = Math.max(from, Math.min(last - lag, from + longestEnding));
     const action = { turn: lines.some(takesAWhile) ? later : from, kind: "action" };
-    // A workload's clients feel a turning point only when their requests end.
+    // The effect on a workload's clients is known only after their requests end.
     const tellsLoad = (at: Micros): boolean => cardAt(at).facts.point?.kind.startsWith("workload") === true;
     const hasAftermath = outcomes.every(({ turn }) => turn + longestLag < later) && tellsLoad(later);
     const all = outcomes.length > 0 ? [...outcomes, ...(hasAftermath ? [{ ...action, turn: later }] : [])] : [action];
