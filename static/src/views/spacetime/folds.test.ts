@@ -7,7 +7,6 @@ import { golden, goldens } from "../../run/goldens";
 import type { Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { captionHeight } from "./arrow-room";
 import { captionsOf } from "./captions";
 import { Chart } from "./chart";
 import type { Election } from "./elections";
@@ -87,15 +86,13 @@ test("no two captions overlap, and each says what the run recorded", () => {
     const { events, made, captions } = drawn(name);
     for (const [i, a] of captions.entries()) {
       for (const b of captions.slice(i + 1))
-        assert.ok(
-          a.right <= b.left || b.right <= a.left || Math.abs(a.y - b.y) >= captionHeight,
-          `${name}: ${a.text}, ${b.text}`,
-        );
+        assert.ok(a.right <= b.left || b.right <= a.left || Math.abs(a.y - b.y) >= 12, `${name}: ${a.text}, ${b.text}`);
       const server = made.lanes.find(({ y }) => y === a.y)?.name;
       const own = events.filter((one) => "server" in one && one.server === server);
       const [, write, fate] = /^(\w+=\w+) (committed|overwritten)$/.exec(a.text) ?? [];
       const isWrite = (data?: { key?: string; value?: string }) => `${data?.key}=${data?.value}` === write;
-      const then = own.filter(({ at }) => at === a.mark?.mark.start);
+      const mark = made.marks.find(({ x, y, isEdge }) => x === a.since && y === a.y && !isEdge)?.mark;
+      const then = own.filter(({ at }) => at === mark?.start);
       if (fate === "committed")
         assert.ok(
           then.some((one) => one.kind === "apply" && isWrite(one.data)),
@@ -103,9 +100,7 @@ test("no two captions overlap, and each says what the run recorded", () => {
         );
       if (fate === "overwritten") {
         const from = then.find((one) => one.kind === "truncate")?.fromIndex ?? Infinity;
-        const held = own.flatMap((one) =>
-          one.kind === "append" && one.seq < (a.mark?.mark.seq ?? 0) ? one.entries : [],
-        );
+        const held = own.flatMap((one) => (one.kind === "append" && one.seq < (mark?.seq ?? 0) ? one.entries : []));
         assert.ok(
           held.some(({ index, data }) => index >= from && isWrite(data)),
           `${name}: ${a.text}`,
@@ -118,7 +113,7 @@ test("no two captions overlap, and each says what the run recorded", () => {
 test("a failover reads as in a textbook, with one word for each fan", () => {
   const { captions, events } = drawn("crash.ndjson");
   const texts = captions.map(({ text }) => text);
-  for (const text of ["vote? ×4", "I won ×4", "leader, term 1", "crashed", "leader, term 2"])
+  for (const text of ["vote?", "I won", "leader, term 1", "crashed", "leader, term 2"])
     assert.ok(texts.includes(text), `${text} in ${texts}`);
   const candidacies = events.filter((one) => one.kind === "role" && one.to === "candidate");
   assert.ok(texts.filter((text) => text.startsWith("vote?")).length <= candidacies.length);

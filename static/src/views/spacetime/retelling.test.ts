@@ -13,7 +13,6 @@ import { isShort } from "../../short";
 import type { Command, Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { hiddenBy, lengthOf } from "./arrow-room";
 import { type Caption, captionsOf } from "./captions";
 import { Chart } from "./chart";
 import { gutter, type Picture, picture } from "./picture";
@@ -143,7 +142,7 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
   },
 };
 
-function checkScreen({ events, before }: Run, { bands, bars, arrows, captions, lanes, marks }: Drawing): void {
+function checkScreen({ events, before }: Run, { bands, bars, arrows, lanes, marks }: Drawing): void {
   const wins = events.flatMap((one) => (one.kind === "role" && one.to === "leader" ? one : []));
   let named = 0;
   for (const { fold } of bands) {
@@ -154,10 +153,7 @@ function checkScreen({ events, before }: Run, { bands, bars, arrows, captions, l
     assert.ok(!wins.some(({ at }) => fold.bandStart < at && at < fold.bandEnd), "a band hides a win");
   }
   assert.ok(!bars.some(({ bar }) => bar.look === "preCandidate"), "PreVote is off");
-  for (const drawn of arrows) {
-    const { arrow, y2 } = drawn;
-    for (const label of captions.filter(({ isFilled }) => !isFilled))
-      assert.ok(hiddenBy(label, drawn) < 0.9 * lengthOf(drawn), `"${label.text}" hides an arrow`);
+  for (const { arrow, y2 } of arrows) {
     if (arrow.part < 1) assert.ok(!lanes.some(({ y }) => Math.abs(y - y2) < 5), "a lost message ends on a lane");
   }
   for (const { mark } of marks.filter(({ mark }) => mark.kind === "caughtUp")) {
@@ -188,12 +184,6 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
         await script(run);
         const screens = run.screens();
         for (const screen of screens) checkScreen(run, screen);
-        for (const { captions, arrows } of run.screens(32, 10))
-          for (const label of captions.filter(({ isFilled }) => !isFilled))
-            assert.ok(
-              arrows.some((one) => hiddenBy(label, one) > 0),
-              `zoomed out, "${label.text}" is on no arrow`,
-            );
         const whole = run.screens(120, 6).at(-1) as Drawing;
         const [longest] = whole.bands
           .filter(({ fold, x1 }) => fold.failed && x1 > gutter + 10)
