@@ -184,8 +184,11 @@ export class CompareDialog extends Dialog {
       const x = xOf(this.#scale, gutter, size.width - gutter, found.compared.parts?.at ?? 0);
       if (x < gutter) continue;
       ctx.fillStyle = ink.palette.accent;
+      ctx.fill(new Path2D(`M${x - 8} 0h16l-8 8z`));
+      // The line passes behind the bars and their texts.
+      ctx.globalCompositeOperation = "destination-over";
       ctx.fillRect(x - 1, 4, 2, size.height - foot - 4);
-      ctx.fill(new Path2D(`M${x - 6} 2h12l-6 9z`));
+      ctx.globalCompositeOperation = "source-over";
     }
   }
 }

@@ -3,7 +3,7 @@
 
 import type { Contradiction } from "../../run/violation";
 import type { Fonts, Palette } from "./palette";
-import { head } from "./picture";
+import { topRow } from "./picture";
 import type { Picture } from "./picture";
 import { xOf } from "./scale";
 import type { Scale } from "./scale";
@@ -15,14 +15,14 @@ export type Rings = readonly Ring[];
 /** How far apart the rings' middles are at least: two events can have one place. */
 const apart = 20;
 
-const radius = 8.5;
+export const ringRadius = 8.5;
 
 /** rings places the events; what is out of sight has its place beyond the edge. */
 export function rings({ earlier, later }: Contradiction, { lanes, left, width, axis }: Picture, scale: Scale): readonly Ring[] {
   const points = earlier === undefined ? [later] : [earlier, later];
   const placed = points.map(({ at, lane }, i) => ({
     x: xOf(scale, left, width, axis.position(at)),
-    y: lanes.find(({ name }) => name === lane)?.y ?? head / 2,
+    y: lanes.find(({ name }) => name === lane)?.y ?? topRow,
     label: String(i + 1),
   }));
   const [first, second] = placed;
@@ -33,7 +33,7 @@ export function rings({ earlier, later }: Contradiction, { lanes, left, width, a
 export function paintRings(ctx: CanvasRenderingContext2D, placed: readonly Ring[], left: number, palette: Palette, fonts: Fonts): void {
   ctx.save();
   ctx.beginPath();
-  ctx.rect(left - radius, 0, ctx.canvas.width, ctx.canvas.height);
+  ctx.rect(left - ringRadius, 0, ctx.canvas.width, ctx.canvas.height);
   ctx.clip();
   ctx.strokeStyle = palette.danger;
   ctx.lineWidth = 2;
@@ -47,7 +47,7 @@ export function paintRings(ctx: CanvasRenderingContext2D, placed: readonly Ring[
   ctx.textBaseline = "middle";
   for (const { x, y, label } of placed) {
     ctx.beginPath();
-    ctx.arc(x, y, radius, 0, 2 * Math.PI);
+    ctx.arc(x, y, ringRadius, 0, 2 * Math.PI);
     ctx.fillStyle = palette.surface;
     ctx.fill();
     ctx.stroke();

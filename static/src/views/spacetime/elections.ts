@@ -64,13 +64,12 @@ export class Elections {
     this.#asked.set(`${from} ${to}`, election);
   }
 
-  won(server: ServerName, at: Micros, term: number): void {
+  won(server: ServerName, at: Micros): void {
     const election = this.#running.get(server);
     if (election?.state === "folded") {
       election.state = "drawn";
       this.#folds.unfold(election.start, at);
     }
-    this.#folds.won(at, term);
   }
 
   /** The server is no longer a candidate. */
@@ -95,6 +94,6 @@ export class Elections {
   }
 
   #fail({ server, start, term }: Election): void {
-    this.#folds.fail(start, server, term);
+    this.#folds.fail(start, server, term === undefined);
   }
 }

@@ -32,7 +32,7 @@ function drawn(name: string) {
   const [start, span] = [position(0) - chart.folds.hop, position(end) - position(0) + 5 * chart.folds.hop];
   const size = { width: gutter + (44 * span) / chart.folds.hop, height: Math.max(190, heightOf(chart)) };
   const made = picture(chart, { start, span, follows: false }, size, "folded", end);
-  return { events, made, captions: captionsOf(made, wording) };
+  return { events, made, captions: captionsOf(made, wording, Infinity) };
 }
 
 test("what is drawn holds still while the run goes on, and a position leads back to its instant", () => {
@@ -119,7 +119,7 @@ test("a failover reads as in a textbook, with one word for each fan", () => {
   assert.ok(texts.filter((text) => text.startsWith("vote?")).length <= candidacies.length);
 });
 
-test("competing candidates have their counts on the lanes, and no words on their arrows", () => {
+test("competing candidates have their counts on the lanes", () => {
   const { chart } = run("election.ndjson");
   let seq = 0;
   const add = (event: object) => chart.add({ ...event, seq: ++seq } as Event);
@@ -146,8 +146,8 @@ test("competing candidates have their counts on the lanes, and no words on their
   );
   const all = chart.servers.length;
   assert.deepEqual(
-    captionsOf(made, wording).map(({ text }) => text),
-    ["2 of 5 votes", `1 of ${all} votes`],
+    captionsOf(made, wording, Infinity).map(({ text }) => text),
+    ["2 of 5 votes", `1 of ${all} votes`, "vote?"],
   );
 });
 
@@ -166,7 +166,7 @@ test("a repair in manual mode shows its reply, and an earlier leader's no-op doe
   const size = { width: 800, height: 190 };
   const made = picture(chart, { start: 0, span: 100_000, follows: false }, size, "folded", 60_000);
   assert.deepEqual(
-    captionsOf(made, wording).map(({ text }) => text),
+    captionsOf(made, wording, Infinity).map(({ text }) => text),
     ["no-op", "saved"],
   );
 });
@@ -183,7 +183,7 @@ test("a wipe isn't hidden by its crash, nor a second cut by the first", () => {
   for (const [i, event] of events.entries()) chart.add({ ...event, seq: i + 1 } as Event);
   const made = picture(chart, { start: 0, span: 200_000, follows: false }, { width: 800, height: 190 }, "folded", 2000);
   assert.deepEqual(
-    captionsOf(made, wording).map(({ text }) => text),
+    captionsOf(made, wording, Infinity).map(({ text }) => text),
     ["link S1–S2 cut, and 1 more", "S2 loses its disk"],
   );
 });

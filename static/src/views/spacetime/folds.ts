@@ -11,12 +11,8 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** The candidates that lost. A band has only those of their terms that nobody won and that no earlier band has. */
-export type Failed = {
-  readonly servers: readonly ServerName[];
-  readonly terms: readonly [first: number, last: number] | undefined;
-  readonly isPreVote: boolean;
-};
+/** The candidates that lost. `isPreVote` is set if none of them got past its pre-vote. */
+export type Failed = { readonly servers: readonly ServerName[]; readonly isPreVote: boolean };
 
 /** A stretch without news. Its band is drawn between two positions. */
 export type Fold = {
@@ -38,7 +34,7 @@ export type Fold = {
 const [bandWidth, air, airAfterResult] = [1.25, 0.3, 1.5];
 
 /** A band of failed elections has room for its label. */
-const failedWidth = 3.25;
+const failedWidth = 3.5;
 
 /** After this many calls, what was tentative stays. */
 const mostRedone = 2000;
@@ -62,8 +58,6 @@ export class Folds {
   #bandStart: Micros;
   #beats = 0;
   #lastBeat: Micros | undefined;
-  /** The highest term that has a winner or is in a band. */
-  #toldTerm = 0;
   /** The failed elections since the last band, as they added up. */
   #failures: { readonly at: Micros; readonly failed: Failed }[] = [];
   /** How to go back to before the first tentative news, followed by all other calls since then. */
@@ -118,13 +112,11 @@ export class Folds {
   }
 
   /** Adds an election to the next band. */
-  fail(at: Micros, server: ServerName, term: number | undefined): void {
-    const { servers = [], terms: known } = this.#failures.at(-1)?.failed ?? {};
-    const [first = Infinity, last = -Infinity] = known ?? [];
-    const isNewTerm = term !== undefined && (term < first || term > last);
-    if (servers.includes(server) && !isNewTerm) return;
-    const terms = isNewTerm ? ([Math.min(first, term), Math.max(last, term)] as const) : known;
-    this.#failures.push({ at, failed: { servers: [...new Set([...servers, server])], terms, isPreVote: !terms } });
+  fail(at: Micros, server: ServerName, isPreVote: boolean): void {
+    const before = this.#failures.at(-1)?.failed ?? { servers: [], isPreVote };
+    const failed = { servers: [...new Set([...before.servers, server])], isPreVote: before.isPreVote && isPreVote };
+    const isNews = failed.servers.length > before.servers.length || failed.isPreVote !== before.isPreVote;
+    if (isNews) this.#failures.push({ at, failed });
   }
 
   /** A folded election has won after all. */
@@ -132,22 +124,9 @@ export class Folds {
     this.#occupy(start, end);
   }
 
-  /** A term that has a winner is removed from the bands of the candidates that lost it. */
-  won(at: Micros, term: number): void {
-    this.#occupy(at, at);
-    for (const [i, fold] of term > this.#toldTerm ? [] : this.#closed.entries()) {
-      const [first = 0, last = 0] = fold.failed?.terms ?? [];
-      if (!fold.failed || term < first || term > last) continue;
-      const terms = first < term ? ([first, term - 1] as const) : above(fold.failed, term).terms;
-      this.#closed[i] = { ...fold, failed: { ...fold.failed, terms } };
-    }
-    this.#toldTerm = Math.max(this.#toldTerm, term);
-  }
-
   #occupy(at: Micros, until: Micros): void {
     const fold = this.#open(at);
     if (fold) this.#closed.push(fold);
-    this.#toldTerm = fold?.failed?.terms?.[1] ?? this.#toldTerm;
     if (fold?.failed) this.#failures = this.#failures.filter((later) => later.at >= at);
     if (until > this.#busyUntil) [this.#busyUntil, this.#beats] = [until, 0];
     this.#bandStart = Math.max(this.#bandStart, until + air * this.#flight);
@@ -213,8 +192,7 @@ export class Folds {
     const [bandStart, bandEnd] = [this.#bandStart, end - air * this.#flight];
     const hops = (bandEnd - bandStart) / this.#flight;
     if (hops <= bandWidth) return undefined;
-    const failure = this.#failures[countWhile(this.#failures, ({ at }) => at < end) - 1];
-    const failed = failure && above(failure.failed, this.#toldTerm);
+    const failed = this.#failures[countWhile(this.#failures, ({ at }) => at < end) - 1]?.failed;
     const from = this.#positionOf(bandStart);
     const to = from + (failed ? Math.min(failedWidth, hops) : bandWidth) * this.hop;
     const beats = this.#beats - Number(this.#lastBeat === end);
@@ -226,12 +204,6 @@ export class Folds {
     const last = this.#closed.at(-1);
     return last ? last.to + (at - last.bandEnd) * last.rate : at;
   }
-}
-
-/** Keeps only the terms above a given one. */
-function above(failed: Failed, term: number): Failed {
-  const [first = 0, last = 0] = failed.terms ?? [];
-  return { ...failed, terms: last > term ? [Math.max(first, term + 1), last] : undefined };
 }
 
 /** How many items pass a test that holds up to some point of the list. */

@@ -49,16 +49,26 @@ test("however long the run, a picture has a bounded number of things in it", { s
   const chart = long(50_000);
   for (const [timing, span] of [["true", 1_300_000_000], ["folded", 55_000_000]] as const) {
     const drawn = picture(chart, scale(0, span), size, timing, 1_300_000_000);
-    assert.ok(drawn.arrows.length <= 1200 && drawn.arrows.length > 100, `${drawn.arrows.length} arrows`);
-    assert.ok(drawn.marks.length <= 200 && drawn.marks.length > 20, `${drawn.marks.length} marks`);
-    assert.ok(drawn.crowded, "and says that it leaves some out");
+    assert.deepEqual([drawn.arrows.length, drawn.marks.length], [0, 0]);
+    assert.equal(drawn.crowded, timing === "true", "the true scale says that it leaves messages out");
   }
+});
+
+test("what is pointed at is drawn at any zoom, even a heartbeat", () => {
+  const chart = long(1000);
+  const drawn = (...pointedAt: readonly number[]): readonly unknown[] => {
+    const { arrows, marks } = picture(chart, scale(0, 30_000_000), size, "folded", 25_000_000, 0, pointedAt);
+    return [...arrows.map(({ arrow }) => arrow.glyph), ...marks.map(({ mark }) => mark.kind)];
+  };
+  assert.deepEqual(drawn(), []);
+  assert.deepEqual(drawn(1_000_000), ["requestVote", "timeout"]);
+  assert.deepEqual(drawn(1_060_000), ["heartbeat"]);
 });
 
 test("of marks that would hide each other, the weightier stays", () => {
   const chart = new Chart(state(), 0);
   chart.add({ seq: 1, at: 1000, kind: "timerFired", server: "S1", timer: "election" });
-  chart.add({ seq: 2, at: 1100, kind: "role", server: "S1", from: "candidate", to: "leader", term: 2 });
+  chart.add({ seq: 2, at: 1100, kind: "wiped", server: "S1", hardState: { currentTerm: 0 }, lastIndex: 0 });
   chart.add({ seq: 3, at: 1200, kind: "commit", server: "S1", reason: "learned", index: 1, term: 2 });
   chart.add({ seq: 4, at: 1200, kind: "commit", server: "S2", reason: "learned", index: 1, term: 2 });
   const { marks } = picture(chart, scale(0, 1_000_000), size, "true", Infinity);

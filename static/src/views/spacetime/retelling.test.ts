@@ -13,9 +13,10 @@ import { isShort } from "../../short";
 import type { Command, Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { type Caption, captionsOf } from "./captions";
+import { captionsOf } from "./captions";
 import { Chart } from "./chart";
 import { gutter, type Picture, picture } from "./picture";
+import type { Caption } from "./row";
 
 type Ask = (request: object) => Promise<{ state: State; events: Event[] }>;
 type Drawing = Picture & { readonly captions: readonly Caption[]; readonly texts: readonly string[] };
@@ -63,7 +64,7 @@ class Run {
     for (let end = position(this.#now) + 3 * hop; end > position(0); end -= 8 * hop) {
       const scale = { start: end - hops * hop, span: hops * hop, follows: false };
       const made = picture(this.chart, scale, { width: gutter + hops * hopPx, height: 190 }, "folded", this.#now);
-      const captions = captionsOf(made, wording);
+      const captions = captionsOf(made, wording, this.#now);
       all.unshift({ ...made, captions, texts: captions.map(({ text }) => text.replace(/\s/g, " ")) });
     }
     return all;
@@ -107,7 +108,7 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     await run.do({ ...write(2), to: run.leader } as Command, 300);
     await run.do({ do: "healAll" }, 300);
     const last = run.screens().at(-1);
-    assert.deepEqual([count(last, /^x=1 overwritten$/), count(last, /^caught up$/)], [1, 1], String(last?.texts));
+    assert.deepEqual(count(last, /^x=1 overwritten$/), 1, String(last?.texts));
   },
   async storm(run) {
     await run.do({ do: "network", latency: 400_000 }, 6000);
@@ -136,20 +137,21 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     await run.do({ do: "freeze", server: run.followers[2] ?? "" }, 100);
     for (const value of [1, 2, 3, 4]) await run.do({ ...write(value), to: run.leader } as Command, 1000);
     const last = run.screens().at(-1);
-    const pinned = last?.captions.filter(({ isPinned }) => isPinned).map(({ text }) => text.split(":")[0]);
-    assert.deepEqual([pinned, last?.outages.map(({ ys }) => ys.length)], [["‹ partition", "‹ frozen"], [2]]);
+    const pinned = last?.captions
+      .filter(({ isPinned, text }) => isPinned && /partition|frozen/.test(text))
+      .map(({ text }) => text.split(":")[0]);
+    assert.deepEqual([pinned, last?.outages.map(({ ys }) => ys.length)], [["partition", "frozen"], [2]]);
     await run.do({ do: "healAll" }, 1500);
   },
 };
 
-function checkScreen({ events, before }: Run, { bands, bars, arrows, lanes, marks }: Drawing): void {
+function checkScreen({ events, before }: Run, { bands, bars, arrows, captions, lanes, marks }: Drawing): void {
   const wins = events.flatMap((one) => (one.kind === "role" && one.to === "leader" ? one : []));
-  let named = 0;
+  for (const { text } of captions) {
+    const [, first, last = first] = /^terms?\s(\d+)(?:–(\d+))?, no winner$/.exec(text) ?? [];
+    assert.ok(!wins.some(({ term }) => Number(first) <= term && term <= Number(last)), `"${text}" had a winner`);
+  }
   for (const { fold } of bands) {
-    const [first = 0, last = 0] = fold.failed?.terms ?? [];
-    assert.ok(first === 0 || first > named, `two bands name term ${first}`);
-    named = Math.max(named, last);
-    assert.ok(!wins.some(({ term }) => first <= term && term <= last), `terms ${first}–${last} had a winner`);
     assert.ok(!wins.some(({ at }) => fold.bandStart < at && at < fold.bandEnd), "a band hides a win");
   }
   assert.ok(!bars.some(({ bar }) => bar.look === "preCandidate"), "PreVote is off");
@@ -184,14 +186,6 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
         await script(run);
         const screens = run.screens();
         for (const screen of screens) checkScreen(run, screen);
-        const whole = run.screens(120, 6).at(-1) as Drawing;
-        const [longest] = whole.bands
-          .filter(({ fold, x1 }) => fold.failed && x1 > gutter + 10)
-          .sort((a, b) => b.fold.end - b.fold.start - (a.fold.end - a.fold.start));
-        assert.ok(
-          !longest || whole.captions.some(({ since }) => since === longest.x1),
-          "the longest band has no label",
-        );
         const drawn = screens.flatMap(({ arrows }) => arrows.map(({ arrow }) => arrow.election));
         for (const win of run.events) {
           if (win.kind !== "role" || win.to !== "leader") continue;
