@@ -44,8 +44,12 @@ func starts(ctx context.Context, config Config) bool {
 		return false
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	config.Dir, config.Patience = dir, trialPatience
-	config.Trace, config.Logs, config.Ended, config.Warn = nil, "", nil, nil
+	config.Dir = dir
+	config.Patience = trialPatience
+	config.Trace = nil
+	config.Logs = ""
+	config.Ended = nil
+	config.Warn = nil
 	cluster, err := Start(ctx, config)
 	if err == nil {
 		_ = cluster.Close()

@@ -47,7 +47,8 @@ func (c *Cluster) Check(ctx context.Context, length time.Duration, w Workload, f
 	var failed error
 	disturbing.Go(func() {
 		defer stop()
-		if failed = c.Disturb(work, faults, tell); len(faults) == 0 {
+		failed = c.Disturb(work, faults, tell)
+		if len(faults) == 0 {
 			<-work.Done()
 		}
 	})

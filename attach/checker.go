@@ -24,7 +24,10 @@ type traceChecker struct {
 func (c *traceChecker) Write(lines []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.truncated = c.truncated || len(c.text)+len(lines) > maxChecked; !c.truncated {
+	if len(c.text)+len(lines) > maxChecked {
+		c.truncated = true
+	}
+	if !c.truncated {
 		c.text = append(c.text, lines...)
 	}
 	return len(lines), nil

@@ -246,7 +246,12 @@ func (c *Cluster) start(s *server) error {
 		return fmt.Errorf("can't start %s: %w", c.config.Program[0], err)
 	}
 	init := newHandshake()
-	s.process, s.frozen, s.ending, s.inbox, s.init, s.down = p, false, false, nil, init, down
+	s.process = p
+	s.frozen = false
+	s.ending = false
+	s.inbox = nil
+	s.init = init
+	s.down = down
 	c.trace.tell(fmt.Sprintf(`"server":%q,"start":true`, s.name))
 	c.router.write(s, initMessage(s.name, c.Servers()))
 	// A program may wait for a message from another server before it replies to init. Don't let it wait forever.
@@ -265,7 +270,9 @@ func (c *Cluster) await(ctx context.Context, s *server) error {
 	late := time.NewTimer(c.config.Patience)
 	defer late.Stop()
 	c.mu.Lock()
-	ready, down, p := s.init.ready, s.down, s.process
+	ready := s.init.ready
+	down := s.down
+	p := s.process
 	c.mu.Unlock()
 	select {
 	case <-ready:
@@ -298,7 +305,9 @@ func (c *Cluster) ended(s *server, why error, down chan struct{}) {
 	for _, m := range append(s.init.release(), s.inbox...) {
 		c.lose(m)
 	}
-	s.process, s.frozen, s.inbox = nil, false, nil
+	s.process = nil
+	s.frozen = false
+	s.inbox = nil
 	c.trace.tell(fmt.Sprintf(`"server":%q,"crash":true`, s.name))
 	if !itself || c.closing {
 		return

@@ -115,7 +115,8 @@ func (d *dispatcher) changeNetwork(asked *command) error {
 		if t.asked == nil {
 			continue
 		}
-		if *t.to = time.Duration(*t.asked) * time.Microsecond; *t.asked < 0 || *t.to > time.Minute {
+		*t.to = time.Duration(*t.asked) * time.Microsecond
+		if *t.asked < 0 || *t.to > time.Minute {
 			return badCommand("latency and jitter must be between 0 and 1 minute")
 		}
 	}
@@ -123,7 +124,8 @@ func (d *dispatcher) changeNetwork(asked *command) error {
 		if s.asked == nil {
 			continue
 		}
-		if *s.to = *s.asked; *s.to < 0 || *s.to > 1 {
+		*s.to = *s.asked
+		if *s.to < 0 || *s.to > 1 {
 			return badCommand("loss, duplicate and reorder must be between 0 and 1")
 		}
 	}
@@ -208,7 +210,11 @@ func (d *dispatcher) setWorkload(asked *command) error {
 	if w.Keys == 0 {
 		w.Keys = 3
 	}
-	if w.Clients < 0 || w.Clients >= maxClients || w.Clients > 0 && !(w.Rate >= 0.001 && w.Rate <= 1000) || !(w.Reads >= 0 && w.Reads <= 1) || w.Keys < 1 || w.Keys > 26 {
+	validClients := w.Clients >= 0 && w.Clients < maxClients
+	validRate := w.Clients == 0 || w.Rate >= 0.001 && w.Rate <= 1000
+	validReads := w.Reads >= 0 && w.Reads <= 1
+	validKeys := w.Keys >= 1 && w.Keys <= 26
+	if !validClients || !validRate || !validReads || !validKeys {
 		return badCommand("a workload must have at most %d clients, 0.001 to 1000 operations per second, and 1 to 26 keys", maxClients-1)
 	}
 	d.cluster.Work(w)

@@ -102,7 +102,10 @@ func (h *history) returned(c *Client, outcome, result string) {
 	h.moments++
 	op := h.current[c]
 	delete(h.current, c)
-	op.ended, op.at, op.outcome, op.result = h.moments, time.Now(), outcome, result
+	op.ended = h.moments
+	op.at = time.Now()
+	op.outcome = outcome
+	op.result = result
 	h.keys[op.Key].changed = true
 	h.counts[outcome]++
 	if h.trace == nil {
@@ -187,7 +190,9 @@ func explained(all []operation, until int64, bound time.Duration) check.Verdict 
 		pending := o.ended == 0 || o.ended > until || o.outcome == Unknown
 		// A pending write that nobody has seen can always take effect last, and would only slow the search down. A mismatch is
 		// left out because Maelstrom's reply doesn't include the value that the model compares.
-		if o.began > until || pending && (o.Kind == "read" || !seen[o.Value]) || !pending && o.outcome != OK {
+		unseen := pending && (o.Kind == "read" || !seen[o.Value])
+		failed := !pending && o.outcome != OK
+		if o.began > until || unseen || failed {
 			continue
 		}
 		op := sim.Operation{ID: uint64(o.id), Op: modelOps[o.Kind].String(), Key: o.Key, Value: o.Value, Expect: o.Expect}

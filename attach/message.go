@@ -51,7 +51,9 @@ func parseMessage(line []byte) (*message, error) {
 		case "body":
 			m.body = value
 		}
-		if name != "src" && name != "dest" && name != "body" && (name != "id" || !isInteger(value)) {
+		isRequired := name == "src" || name == "dest" || name == "body"
+		isID := name == "id" && isInteger(value)
+		if !isRequired && !isID {
 			m.extra = append(m.extra, name)
 		}
 	}

@@ -64,7 +64,9 @@ func run(program []string, env []string, h hearer) (*process, error) {
 		files[i].ours, files[i].its = read, write
 	}
 	files[0].ours, files[0].its = files[0].its, files[0].ours
-	p.cmd.Stdin, p.cmd.Stdout, p.cmd.Stderr = files[0].its, files[1].its, files[2].its
+	p.cmd.Stdin = files[0].its
+	p.cmd.Stdout = files[1].its
+	p.cmd.Stderr = files[2].its
 	p.group.prepare(p.cmd)
 	if err := p.cmd.Start(); err != nil {
 		closeAll()

@@ -55,7 +55,9 @@ const piece = 256 << 10
 func (r *Recording) Next(ctx context.Context, offset int64) ([]byte, error) {
 	for {
 		r.mu.Lock()
-		size, ended, change := r.size, r.ended, r.change
+		size := r.size
+		ended := r.ended
+		change := r.change
 		r.mu.Unlock()
 		if offset < size {
 			return r.lines(offset, size)

@@ -79,7 +79,8 @@ func (w *worker) run(ctx context.Context, client *Client, turn int) {
 		key, o := w.choose()
 		outcome, result := client.Do(ctx, o)
 		w.learn(key, o, outcome, result)
-		if next = next.Add(every); next.Before(time.Now()) {
+		next = next.Add(every)
+		if next.Before(time.Now()) {
 			next = time.Now()
 		}
 	}
@@ -95,7 +96,8 @@ func (w *worker) choose() (*usedKey, Operation) {
 	}
 	i := rand.IntN(len(w.keys))
 	key := w.keys[i]
-	if key.uses++; key.uses > keyLife {
+	key.uses++
+	if key.uses > keyLife {
 		w.next++
 		key = &usedKey{name: w.next}
 		w.keys[i] = key

@@ -84,7 +84,9 @@ func (h *Hunt) Find(ctx context.Context) (found search.Find, ok bool) {
 				}
 				lock.Lock()
 				if number < first {
-					first, found, ok = number, f, true
+					first = number
+					found = f
+					ok = true
 				}
 				lock.Unlock()
 			}

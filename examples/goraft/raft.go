@@ -164,7 +164,9 @@ func (r *Raft) seeTerm(term int) {
 		if r.role == Leader {
 			r.out.ResetTimer = true // a leader has none
 		}
-		r.term, r.votedFor, r.role = term, "", Follower
+		r.term = term
+		r.votedFor = ""
+		r.role = Follower
 		r.out.Save = true
 	}
 }

@@ -76,7 +76,8 @@ func (l *Lab) Check(ctx context.Context, options Options) (*Report, error) {
 	}
 	start, played := time.Now(), 0
 	c.report.Rules = checkRules(Rules(), func(rule checklist.Rule) checklist.Result {
-		if played++; obstacle != nil {
+		played++
+		if obstacle != nil {
 			return checklist.Result{Outcome: checklist.NotChecked, Reason: obstacle, IsBlocking: true}
 		}
 		c.Progress(c.say("lab.progress.rule", "n", played, "rule", rule.ID))
@@ -162,7 +163,9 @@ func (c *checker) play(ctx context.Context, rule checklist.Rule) checklist.Resul
 	if !isStudents {
 		return blocked(crash)
 	}
-	result.Outcome, result.Reason, result.IsCrash = checklist.Failed, crash, true
+	result.Outcome = checklist.Failed
+	result.Reason = crash
+	result.IsCrash = true
 	return result
 }
 

@@ -79,7 +79,8 @@ func (t *sourceTree) readPackage(dir string) error {
 		case err != nil || !info.Mode().IsRegular() || strings.ContainsAny(entry.Name()[:1], "._"):
 		case strings.HasSuffix(name, "_test.go") && dir != t.dir:
 		case path.Ext(name) == ".go":
-			if t.size += int(info.Size()); t.size > maxCopy {
+			t.size += int(info.Size())
+			if t.size > maxCopy {
 				return fmt.Errorf("the lab has more than %d MB of Go code; move what the Raft package doesn't need", maxCopy>>20)
 			}
 			if err := t.readFile(name); err != nil {
@@ -132,7 +133,8 @@ func (t *sourceTree) traced() (files, []string, error) {
 
 func withLineDirectives(text []byte) []byte {
 	var result []byte
-	original, isDeclaration, isBehind := 0, false, false
+	var original int
+	var isDeclaration, isBehind bool
 	for line := range bytes.Lines(text) {
 		switch {
 		case markedLine.Match(line):
@@ -140,8 +142,10 @@ func withLineDirectives(text []byte) []byte {
 		case isDeclaration: // the empty line that comes with it
 			isDeclaration = false
 		default:
-			if original++; isBehind {
-				result, isBehind = fmt.Appendf(result, "//line :%d:1\n", original), false
+			original++
+			if isBehind {
+				result = fmt.Appendf(result, "//line :%d:1\n", original)
+				isBehind = false
 			}
 		}
 		result = append(result, line...)

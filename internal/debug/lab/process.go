@@ -104,7 +104,9 @@ func (b *build) run(ctx context.Context, limit time.Duration, env []string, prog
 	output := &boundedBuffer{full: stop}
 	temp := filepath.Dir(b.binary)
 	cmd := exec.CommandContext(limited, program, args...)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = filepath.Join(b.root, b.tree.dir), output, output
+	cmd.Dir = filepath.Join(b.root, b.tree.dir)
+	cmd.Stdout = output
+	cmd.Stderr = output
 	cmd.Env = append(append(os.Environ(), "TMPDIR="+temp, "TMP="+temp), env...)
 	cmd.Cancel, cmd.WaitDelay = isolate(cmd), time.Second
 	if err := cmd.Start(); err != nil {

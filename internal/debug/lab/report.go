@@ -121,7 +121,8 @@ func (r *Report) WriteRules(w io.Writer) {
 	unchecked := map[string][]string{}
 	for _, rule := range r.Rules {
 		if rule.Outcome == checklist.NotChecked {
-			if unchecked[rule.Detail] = append(unchecked[rule.Detail], rule.ID); !slices.Contains(reasons, rule.Detail) {
+			unchecked[rule.Detail] = append(unchecked[rule.Detail], rule.ID)
+			if !slices.Contains(reasons, rule.Detail) {
 				reasons = append(reasons, rule.Detail)
 			}
 		}
@@ -144,7 +145,9 @@ func (r *Report) WriteRules(w io.Writer) {
 const shownSteps = 2
 
 func (r *Report) writeViolation(w io.Writer, rule CheckedRule, inFull bool) {
-	mark, title, required := "FAIL", rule.Title, "lab.report.required"
+	mark := "FAIL"
+	title := rule.Title
+	required := "lab.report.required"
 	if rule.Outcome == checklist.Warning {
 		mark = "WARN"
 	}
@@ -169,7 +172,8 @@ func (r *Report) writeViolation(w io.Writer, rule CheckedRule, inFull bool) {
 func writeSteps(w io.Writer, rule CheckedRule) {
 	first := len(rule.Transcript)
 	for shown := 0; first > 0 && shown < shownSteps; {
-		if first--; len(rule.Transcript[first].Messages) > 0 {
+		first--
+		if len(rule.Transcript[first].Messages) > 0 {
 			shown++
 		}
 	}
@@ -189,7 +193,9 @@ func (r *Report) WriteTests(w io.Writer) {
 	for _, note := range r.Notes {
 		writeWrapped(w, r.say("lab.report.note"), note)
 	}
-	passed, clean, failed := 0, "lab.report.clean", "lab.report.failed"
+	passed := 0
+	clean := "lab.report.clean"
+	failed := "lab.report.failed"
 	for _, test := range r.Tests {
 		passed += test.Passed
 	}

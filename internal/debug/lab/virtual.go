@@ -206,10 +206,13 @@ func (t *sourceTree) virtualize(s *source) (intercepts bool) {
 }
 
 func testsIn(s *source) []function {
+	if !strings.HasSuffix(s.name, "_test.go") {
+		return nil
+	}
 	var tests []function
 	for _, decl := range s.tree.Decls {
 		f, ok := decl.(*ast.FuncDecl)
-		if !ok || !strings.HasSuffix(s.name, "_test.go") || !strings.HasPrefix(f.Name.Name, "Test") || f.Recv != nil || f.Body == nil {
+		if !ok || !strings.HasPrefix(f.Name.Name, "Test") || f.Recv != nil || f.Body == nil {
 			continue
 		}
 		if names := (function{s, f}).variables(); len(names) == 1 && names[0] != "_" && s.textOf(f.Type.Params.List[0].Type) == "*testing.T" {

@@ -41,7 +41,9 @@ func (w wording) text(texts ...checklist.Text) string {
 func (w wording) describe(r *CheckedRule) {
 	r.harm = harmOf(r)
 	r.Title, r.Requirement = w.say("lab.rule."+r.ID+".title"), w.say("lab.rule."+r.ID+".required")
-	r.TopicName, r.Detail, r.Reason = w.say("lab.topic."+r.Topic), w.text(r.Reason), nil
+	r.TopicName = w.say("lab.topic." + r.Topic)
+	r.Detail = w.text(r.Reason)
+	r.Reason = nil
 	for i, step := range r.Transcript {
 		r.Transcript[i].Text = w.step(step.Text)
 		for j, message := range step.Messages {
@@ -79,8 +81,10 @@ func (w wording) step(line string) string {
 		if match := pattern.FindStringSubmatch(line); match != nil {
 			var args []i18n.Arg
 			for i, name := range pattern.SubexpNames() {
-				if args = append(args, i18n.A(name, match[i])); name == "servers" {
-					args[i].Value = serverName.FindAllString(match[i], -1)
+				if name == "servers" {
+					args = append(args, i18n.A(name, serverName.FindAllString(match[i], -1)))
+				} else {
+					args = append(args, i18n.A(name, match[i]))
 				}
 			}
 			return w.printer.T(key, args...)
@@ -92,7 +96,10 @@ func (w wording) step(line string) string {
 // columns is how wide a text is on a terminal.
 func columns(text string) (n int) {
 	for _, r := range text {
-		if n++; slices.Contains([]width.Kind{width.EastAsianWide, width.EastAsianFullwidth}, width.LookupRune(r).Kind()) {
+		switch width.LookupRune(r).Kind() {
+		case width.EastAsianWide, width.EastAsianFullwidth:
+			n += 2
+		default:
 			n++
 		}
 	}

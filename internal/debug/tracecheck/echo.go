@@ -28,7 +28,8 @@ func (e *Echo) Write(line []byte) (int, error) {
 	if bytes.HasPrefix(line, []byte("=== RUN")) {
 		e.Flush()
 	}
-	if e.holding = !e.settled && (e.holding || serverLogLine.Match(line)); e.holding {
+	e.holding = !e.settled && (e.holding || serverLogLine.Match(line))
+	if e.holding {
 		return e.held.Write(line)
 	}
 	return e.w.Write(line)

@@ -68,7 +68,8 @@ func (f File) eachChunk(visit func(chunk []byte) error) error {
 	defer r.Close()
 	var chunk []byte
 	err = eachLine(r, func(line []byte) error {
-		if chunk = append(chunk, bytes.TrimPrefix(line, byteOrderMark)...); len(chunk) < chunkSize {
+		chunk = append(chunk, bytes.TrimPrefix(line, byteOrderMark)...)
+		if len(chunk) < chunkSize {
 			return nil
 		}
 		defer func() { chunk = chunk[:0] }()
@@ -314,7 +315,8 @@ func (a *account) describe() *Report {
 		for i := range cluster.Warnings {
 			warning := &cluster.Warnings[i]
 			warning.describe("warning", names)
-			if warning.Advice = warning.advice("hint", names); warning.Example != nil {
+			warning.Advice = warning.advice("hint", names)
+			if warning.Example != nil {
 				warning.Example.describe("example", names)
 			}
 		}

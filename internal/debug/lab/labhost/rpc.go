@@ -210,6 +210,8 @@ func (r *Request) WithoutEntries() *Request {
 	args := r.decodeArgs()
 	labtrace.RemoveEntries(args.Interface())
 	emptied := *r
-	emptied.args, emptied.Entries, emptied.result = encode(args.Elem().Interface()), &[]Entry{}, nil
+	emptied.args = encode(args.Elem().Interface())
+	emptied.Entries = &[]Entry{}
+	emptied.result = nil
 	return &emptied
 }

@@ -148,7 +148,8 @@ func (v *Service) install(m reflect.Value) {
 	if index < v.state.Last {
 		v.complain("lab.seen.snapshotOutOfOrder", index)
 	}
-	if v.restore(data); v.state.Last != index {
+	v.restore(data)
+	if v.state.Last != index {
 		v.complain("lab.seen.snapshotMislabeled", index)
 	}
 }

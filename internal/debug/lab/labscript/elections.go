@@ -46,7 +46,8 @@ func (c *cluster) deliverVote(r *labhost.Request) *labhost.Reply {
 	reply, before := c.deliver(r), len(to.campaigns)
 	to.allowingElections(func() {
 		for start := to.Clock; to.term() < *r.Term && to.Clock-start < patience && len(to.campaigns) == before; {
-			if c.tick(to); to.term() < *r.Term {
+			c.tick(to)
+			if to.term() < *r.Term {
 				reply = c.deliver(r)
 			} else if to.knowsLeader {
 				giveUp("lab.seen.ignoredCandidate", "server", to)

@@ -66,7 +66,8 @@ func (c *cluster) record(r *labhost.Request, reply *labhost.Reply) {
 	if reply == nil {
 		text := fmt.Sprintf("%v -> S%d  %s", r.From, r.To, describe(r.Message))
 		isNew := !slices.Contains(step.Messages, text)
-		if step.Messages = append(step.Messages, text); isNew {
+		step.Messages = append(step.Messages, text)
+		if isNew {
 			c.update(checklist.Result{Transcript: c.transcript})
 		}
 		return
@@ -79,7 +80,8 @@ func (c *cluster) record(r *labhost.Request, reply *labhost.Reply) {
 			return
 		}
 	}
-	if step.Messages = append(step.Messages, text); len(step.Messages) > maxMessages {
+	step.Messages = append(step.Messages, text)
+	if len(step.Messages) > maxMessages {
 		step.Messages = slices.Concat(step.Messages[:maxMessages-2], []string{"...", request, text})
 	}
 }

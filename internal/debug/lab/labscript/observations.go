@@ -121,7 +121,8 @@ var observations = []step{
 	}),
 	phrase("SERVER does not apply COMMANDS", notApplied),
 	phrase("SERVER does not apply COMMANDS, unless it has added a no-op", func(c *cluster, w words) {
-		if entriesOf(c.last.request); !w.s.hasNoOp {
+		entriesOf(c.last.request) // gives up if the entries can't be read
+		if !w.s.hasNoOp {
 			notApplied(c, w)
 		}
 	}),
@@ -170,7 +171,8 @@ var observations = []step{
 		if c.hasSavedSnapshot(w.s) {
 			return
 		}
-		if c.submit(w.s, w.commands); !c.hasSavedSnapshot(w.s) {
+		c.submit(w.s, w.commands)
+		if !c.hasSavedSnapshot(w.s) {
 			fail("lab.seen.noSnapshot", "server", w.s)
 		}
 	}),

@@ -44,7 +44,9 @@ func leaderRequests(s *server, followers ...*server) func(*labhost.Request) bool
 // replicate connects a leader to some followers. A follower's clock runs only just after each request, so that the
 // follower can act on the request without timing out.
 func (c *cluster) replicate(s *server, followers []*server, duration time.Duration, pass func(*labhost.Request)) {
-	fits, term, wasConnected := leaderRequests(s, followers...), s.term(), false
+	fits := leaderRequests(s, followers...)
+	term := s.term()
+	wasConnected := false
 	why := checklist.Say(stoppedLeading, "server", s)
 	s.replies, c.replicating = map[int]int{}, fits
 	defer func() { c.replicating = nil }()
@@ -52,11 +54,14 @@ func (c *cluster) replicate(s *server, followers []*server, duration time.Durati
 	for start := s.Clock; s.Clock-start < duration; c.leap(s) {
 		for r := range s.taking(fits) {
 			to := c.servers[r.To]
-			clock, own, campaigns := to.Clock, s.Clock, len(to.campaigns)
+			clock := to.Clock
+			own := s.Clock
+			campaigns := len(to.campaigns)
 			pass(r)
 			start += s.Clock - own // the time for which a handler blocked doesn't shorten the step
 			blocked := to.Clock - clock
-			if c.tick(to); blocked > callTimeout && len(to.campaigns) > campaigns {
+			c.tick(to)
+			if blocked > callTimeout && len(to.campaigns) > campaigns {
 				why = checklist.Say("lab.seen.handlerBlocked", "server", to, "type", r.Type, "duration", blocked.Round(tick))
 			}
 		}

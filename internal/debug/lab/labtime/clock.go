@@ -38,7 +38,8 @@ func Pacer() func() {
 		if now := time.Now(); !now.Equal(instant) {
 			instant, iterations = now, 0
 		}
-		if iterations++; iterations >= maxIterations {
+		iterations++
+		if iterations >= maxIterations {
 			time.Sleep(spinCost)
 		}
 	}

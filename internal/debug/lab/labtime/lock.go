@@ -39,7 +39,8 @@ func (m *RWMutex) enter() {
 	if now := time.Now(); !now.Equal(m.instant) {
 		m.instant, m.spins = now, 0
 	}
-	if m.spins++; m.spins > maxSpins {
+	m.spins++
+	if m.spins > maxSpins {
 		m.guard.Unlock()
 		time.Sleep(spinCost)
 		m.guard.Lock()

@@ -35,7 +35,8 @@ func applied(source, message interface{}, acceptsSnapshot bool) {
 		apply = fields{"snapshot": true, "index": c.index}
 	} else if c.index, ok = commandIndex.find(all, isNumber).number(v); ok && isSet(commandValid) {
 		apply = fields{"index": c.index}
-		if c.command = commandOf(entryCommand.find(all, isInterface).in(v)); c.command != "" {
+		c.command = commandOf(entryCommand.find(all, isInterface).in(v))
+		if c.command != "" {
 			apply["command"] = c.command
 			noteApplied(c.command, c.index)
 		}
@@ -55,7 +56,8 @@ func applied(source, message interface{}, acceptsSnapshot bool) {
 		}
 	default:
 		s.emit(now(), fields{"apply": apply})
-		if s.applied = c.index; c.command != "" {
+		s.applied = c.index
+		if c.command != "" {
 			s.checkClaim(byApplying, c)
 			s.checkCommit(byApplying, c.index)
 		}

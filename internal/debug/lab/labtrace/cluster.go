@@ -50,7 +50,9 @@ func endCluster() {
 	}
 	os.Unsetenv(markerVariable)
 	os.Unsetenv(startedVariable)
-	current, snapshotAt, doubts = nil, map[string]int{}, map[disagreement]witness{}
+	current = nil
+	snapshotAt = map[string]int{}
+	doubts = map[disagreement]witness{}
 }
 
 // hasEnded reports, in a server's process, whether the test is over.

@@ -55,7 +55,9 @@ func (s *Server) commitIndex(oldBase int) (int, bool) {
 // checkCommit is called with an index that the server treats as committed.
 func (s *Server) checkCommit(by witness, index int) {
 	// Between Lock and Unlock, commitIndex can be ahead of the trace.
-	if !s.observed || s.holder != 0 || s.layout == nil || s.layout.commit == nil || index < s.log.view.first {
+	isTraceCurrent := s.observed && s.holder == 0
+	hasCommitField := s.layout != nil && s.layout.commit != nil
+	if !isTraceCurrent || !hasCommitField || index < s.log.view.first {
 		return
 	}
 	learned.appliesCommit = learned.appliesCommit || by == byApplying && index == s.state.commit
@@ -63,8 +65,11 @@ func (s *Server) checkCommit(by witness, index int) {
 		s.commitDoubts &^= by
 	} else if learned.commitExcess > 0 {
 		s.retractIndexes() // leaderCommit rests on the same guess, so it can't be a second witness
-	} else if s.commitDoubts |= by; s.commitDoubts.isSeveral() {
-		s.retractCommit()
+	} else {
+		s.commitDoubts |= by
+		if s.commitDoubts.isSeveral() {
+			s.retractCommit()
+		}
 	}
 }
 
@@ -78,7 +83,8 @@ func (s *Server) checkLeaderCommit(index int) int {
 	// A commitIndex that starts at 0 can point one past the last committed entry, too. If that were a mistake, the
 	// server would have applied the entry at commitIndex before, or would have panicked when it tried.
 	last := s.log.view.last()
-	if s.hasLog() && last > 0 && s.applied == last && s.state.commit == last+1 && !learned.appliesCommit {
+	hasAppliedAll := s.hasLog() && last > 0 && s.applied == last
+	if hasAppliedAll && s.state.commit == last+1 && !learned.appliesCommit {
 		s.retractIndexes()
 	}
 	return index - learned.commitExcess

@@ -32,9 +32,13 @@ func (s *Server) learnConventions(term int) {
 	if !learned.isKnown {
 		learned.isZeroBased = s.isZeroBased()
 	}
+	votedFor, _ := s.vote()
 	// Some students start in term 1, and some campaign inside Make.
-	if votedFor, _ := s.vote(); !learned.isKnown && (term == 0 || term == 1 && s.isNew && votedFor != s.me) {
-		learned.isKnown, learned.isVoteUnreadable, learned.counters = true, votedFor != none, countersOf(s.raft)
+	isInitialState := term == 0 || term == 1 && s.isNew && votedFor != s.me
+	if !learned.isKnown && isInitialState {
+		learned.isKnown = true
+		learned.isVoteUnreadable = votedFor != none
+		learned.counters = countersOf(s.raft)
 	}
 	if learned.isVoteUnreadable || isShared(unreadableVote) {
 		share(unreadableVote)
@@ -49,7 +53,8 @@ func (s *Server) isZeroBased() bool {
 	}
 	log, used := s.layout.log.in(s.raft), s.usedSlots()
 	// A blank first slot is a placeholder, unless it is just the first of many spare ones.
-	if log.IsValid() && log.Len() > 0 && s.layout.entry.read(log.Index(0)).Term <= 0 && (used.Len() > 1 || log.Len() == 1) {
+	startsBlank := log.IsValid() && log.Len() > 0 && s.layout.entry.read(log.Index(0)).Term <= 0
+	if startsBlank && (used.Len() > 1 || log.Len() == 1) {
 		return false
 	}
 	commit, _ := s.layout.commit.number(s.raft)
@@ -66,8 +71,8 @@ func shift() int {
 
 // paperIndex converts one of the student's log indexes to the paper's numbering.
 func paperIndex(own int) int {
-	if own += shift(); own > 0 {
-		return own
+	if index := own + shift(); index > 0 {
+		return index
 	}
 	return 0
 }

@@ -105,7 +105,8 @@ func (s *Server) checkClaim(by witness, c claim) {
 	} else if ok {
 		s.doubt(by, c.index-index)
 	} else if s.log.agreed == 0 && s.holder == 0 && c.index >= s.log.view.first {
-		if s.log.missing |= by; s.log.missing.isSeveral() {
+		s.log.missing |= by
+		if s.log.missing.isSeveral() {
 			warn("the log is not traced, because the field " + s.layout.log.label + " lacks entries that the server uses")
 			s.retract(unknownLog)
 		}

@@ -47,7 +47,8 @@ func (v logView) skipsNoOps(c claim) bool {
 		if e.Command == "" {
 			continue
 		}
-		if count++; count == c.index {
+		count++
+		if count == c.index {
 			return v.first == 1 && e.Command == c.command && count != i+1
 		}
 	}
@@ -101,7 +102,9 @@ func (t *logTracker) setSnapshot(data []byte) {
 	if len(data) == 0 || bytes.Equal(data, t.snapshot.data) {
 		return
 	}
-	t.snapshot.data, t.snapshot.index, t.snapshot.command = append([]byte{}, data...), 0, ""
+	t.snapshot.data = append([]byte{}, data...)
+	t.snapshot.index = 0
+	t.snapshot.command = ""
 	var first int
 	var commands []interface{}
 	decoder := gob.NewDecoder(bytes.NewReader(data))
@@ -163,11 +166,13 @@ func (s *Server) locateLog() (placedLog, bool) {
 	} else {
 		isPlaceholder, ok = s.isPlaceholder(head, p.offset)
 		ok = ok && hasOffset
-		if p.base = p.offset + 1; isPlaceholder {
-			p.base = p.offset
+		p.base = p.offset
+		if !isPlaceholder {
+			p.base++
 		}
 	}
-	if p.first = p.base; isPlaceholder {
+	p.first = p.base
+	if isPlaceholder {
 		p.first++
 	}
 	return p, ok

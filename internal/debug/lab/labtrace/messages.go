@@ -168,7 +168,8 @@ func (m request) hasBlankEntries() bool {
 // describe gives all of a message's content. Fields that the paper doesn't have go in "other", under their own names.
 func describe(name string, v reflect.Value) fields {
 	message, other := fields{"type": name}, fields{}
-	if v = indirect(v); !v.IsValid() {
+	v = indirect(v)
+	if !v.IsValid() {
 		return message
 	}
 	known := map[string]bool{}

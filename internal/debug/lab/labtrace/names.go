@@ -106,8 +106,10 @@ func collect(t reflect.Type, parent field, inside map[reflect.Type]bool) []field
 		if inner.Kind() != reflect.Struct || inside[inner] || len(f.index) >= maxDepth || !isOpen(inner) {
 			continue
 		}
-		if f.label += "."; member.Anonymous {
+		if member.Anonymous {
 			f.label = parent.label
+		} else {
+			f.label += "."
 		}
 		all = append(all, collect(inner, f, inside)...)
 	}
@@ -150,7 +152,8 @@ func (f *field) in(v reflect.Value) reflect.Value {
 		return reflect.Value{}
 	}
 	for _, i := range f.index {
-		if v = indirect(v); !v.IsValid() {
+		v = indirect(v)
+		if !v.IsValid() {
 			return v
 		}
 		v = v.Field(i)

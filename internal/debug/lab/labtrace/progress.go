@@ -44,7 +44,9 @@ func (p progress) read(raft reflect.Value, size int) []int {
 
 func (s *Server) observeProgress(line fields) {
 	if s.state.role != leader || learned.isCommitRelative || s.unknown[unknownCommit] {
-		s.state.next, s.state.match, s.state.isMatchOnePast = "", "", false
+		s.state.next = ""
+		s.state.match = ""
+		s.state.isMatchOnePast = false
 		return
 	}
 	observe := func(name string, indexes []int, known *string) {
@@ -70,7 +72,10 @@ func (s *Server) matchIndex() []int {
 			indexes[i]--
 		}
 	}
-	if s.state.isMatchOnePast = s.state.isMatchOnePast || areOne; !s.state.isMatchOnePast {
+	if areOne {
+		s.state.isMatchOnePast = true
+	}
+	if !s.state.isMatchOnePast {
 		return nil
 	}
 	return indexes

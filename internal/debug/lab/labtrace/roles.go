@@ -40,12 +40,17 @@ type roles struct {
 // its role, raises its term as a candidate, and goes from there to leader without changing its term. The role after a
 // restart says nothing, because some students save it.
 func (s *Server) role(before state) string {
-	r, value, term := &s.roles, s.layout.role.in(s.raft), s.state.term
-	isFirst, isNewTerm, isAnswered := before.role == "", term != before.term, r.answered >= term
+	r := &s.roles
+	value := s.layout.role.in(s.raft)
+	term := s.state.term
+	isFirst := before.role == ""
+	isNewTerm := term != before.term
+	isAnswered := r.answered >= term
 	// If votedFor is unknown, only a role other than the follower's shows that the server is campaigning.
 	votesForItself := s.state.votedFor == s.me || s.layout.votedFor == nil && s.layout.role != nil
 	campaigns := term > before.term && (r.asked == term || votesForItself && !isFirst)
-	if r.isEnum = value.IsValid() && value.Kind() != reflect.Bool; !r.isEnum {
+	r.isEnum = value.IsValid() && value.Kind() != reflect.Bool
+	if !r.isEnum {
 		return roleByBehavior(value, before.role, isNewTerm, campaigns)
 	}
 	previous := r.current
@@ -56,15 +61,18 @@ func (s *Server) role(before state) string {
 	}
 	r.hasChanged = r.hasChanged || !isFirst && r.current != previous
 	meaning, isSeen := learned.roles[r.current]
+	isInHandler := s.handlers[s.holder] != nil
+	changedInHandler := isInHandler && !isFirst && (isNewTerm || r.current != previous)
+	mayHaveWon := before.role == candidate && !isNewTerm && isAnswered
 	switch {
 	case meaning != "":
 	case r.current == follower || r.current == candidate || r.current == leader:
 		meaning = r.current
-	case isFirst && term == 0, s.handlers[s.holder] != nil && !isFirst && (isNewTerm || r.current != previous) && !learned.roles.has(follower):
+	case isFirst && term == 0, changedInHandler && !learned.roles.has(follower):
 		meaning = follower
 	case campaigns && !isAnswered: // if replies arrived before the lock was released, the server may have won already
 		meaning = candidate
-	case !isSeen && before.role == candidate && !isNewTerm && isAnswered && s.handlers[s.holder] == nil:
+	case !isSeen && mayHaveWon && !isInHandler:
 		meaning = leader
 	}
 	if meaning != "" || r.hasChanged {
@@ -97,7 +105,8 @@ func (s *Server) asks(term int) {
 	if term > s.roles.asked {
 		s.roles.asked = term
 	}
-	if s.isCurrent(term) && s.state.role == follower && s.roles.isEnum && !learned.roles.has(candidate) && learned.roles[s.roles.current] == "" {
+	mayMeanCandidate := s.roles.isEnum && !learned.roles.has(candidate) && learned.roles[s.roles.current] == ""
+	if s.isCurrent(term) && s.state.role == follower && mayMeanCandidate {
 		learned.roles[s.roles.current] = candidate
 		s.assume(candidate)
 	}
@@ -125,7 +134,11 @@ func FoundLeader(server, term int) {
 	defer mu.Unlock()
 	for _, s := range servers {
 		// While the lock is held, the last observation may be out of date.
-		if s.me == server && s.holder == 0 && s.isCurrent(term) && s.layout.role != nil && s.roles.sent == term && s.roles.led < term {
+		if s.me != server || s.holder != 0 || !s.isCurrent(term) {
+			continue
+		}
+		sentWithoutLeading := s.roles.sent == term && s.roles.led < term
+		if s.layout.role != nil && sentWithoutLeading {
 			s.dropRoleField("doesn't show the leader that GetState reports")
 		}
 	}
@@ -140,7 +153,8 @@ func (s *Server) dropRoleField(reason string) {
 }
 
 func (s *Server) setRole(role string) {
-	if s.state.role = role; role == leader {
+	s.state.role = role
+	if role == leader {
 		s.roles.led = s.state.term
 	}
 }

@@ -154,7 +154,8 @@ func (r *RPC) Handled(reply reflect.Value) {
 			message[key] = isAccepted
 		}
 	}
-	if !s.observed && s.layout != nil && !s.isLockless && (message["voteGranted"] == true || message["success"] == true) {
+	agreed := message["voteGranted"] == true || message["success"] == true
+	if agreed && !s.observed && s.layout != nil && !s.isLockless {
 		s.isLockless = true
 		warn("Raft's state is not traced, because its handlers don't take its lock")
 	}

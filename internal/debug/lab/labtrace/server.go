@@ -173,7 +173,8 @@ func Saved(persister Persister, raftState, snapshot []byte) {
 	if !s.observed {
 		return
 	}
-	if s.unsure = caller != s.holder; s.unsure {
+	s.unsure = caller != s.holder
+	if s.unsure {
 		s.saved = nil
 		s.emit(now(), fields{"saved": nil})
 		return
