@@ -80,7 +80,8 @@ func (a *activity) observe(e *sim.Event) {
 	if e.Kind == sim.LinkChanged || e.Kind == sim.NetworkChanged {
 		a.linksTouched = true
 	}
-	if f := e.Fact; f != nil && e.Kind == sim.RoleChanged && f.FromRole == raft.Leader && f.Reason == raft.ReasonHigherTerm && f.Peer != raft.None {
+	stepsDown := e.Fact != nil && e.Kind == sim.RoleChanged && e.Fact.FromRole == raft.Leader
+	if f := e.Fact; stepsDown && f.Reason == raft.ReasonHigherTerm && f.Peer != raft.None {
 		a.stepDowns = append(a.stepDowns, stepDown{e.At, e.Server, f.Peer, f.Term})
 	}
 	if f := e.Fact; f != nil && e.Kind == sim.RoleChanged && f.Reason == raft.ReasonWon {
@@ -94,7 +95,8 @@ func (a *activity) observe(e *sim.Event) {
 	}
 	switch l := a.lane(e.Server); e.Kind {
 	case sim.TimerSet:
-		if l.timerSet = e.At; e.Fact.Rule == raft.RuleHeardLeader {
+		l.timerSet = e.At
+		if e.Fact.Rule == raft.RuleHeardLeader {
 			l.heartbeats = append(l.heartbeats, e.At)
 		}
 	case sim.TimerFired:
@@ -130,7 +132,8 @@ func (a *activity) step(c *sim.Cluster) {
 
 func (a *activity) noteSettings(settings sim.Config, now raft.Micros) {
 	before := a.settings
-	if a.settings = settings; now == 0 {
+	a.settings = settings
+	if now == 0 {
 		return
 	}
 	if settings.PreVote && !before.PreVote {
@@ -172,7 +175,8 @@ func (a *activity) noteLinks(c *sim.Cluster) {
 	if n := len(a.network); n > 0 {
 		before = a.network[n-1].cuts
 	}
-	if change.worse = change.cuts > before; change.cuts != before {
+	change.worse = change.cuts > before
+	if change.cuts != before {
 		a.network = append(a.network, change)
 	}
 }
@@ -217,7 +221,9 @@ type splitVote struct {
 }
 
 func (a *activity) splitVotes(now []server) (all []splitVote) {
-	place, won, latest := map[raft.Term]int{}, map[raft.Term]bool{}, raft.Term(0)
+	place := map[raft.Term]int{}
+	won := map[raft.Term]bool{}
+	latest := raft.Term(0)
 	for _, p := range a.phasesAs(raft.Leader) {
 		won[p.term] = true
 	}
@@ -227,7 +233,9 @@ func (a *activity) splitVotes(now []server) (all []splitVote) {
 			all = append(all, splitVote{interval: interval{from: p.from}, term: p.term})
 		}
 		split := &all[place[p.term]]
-		split.to, split.candidates, latest = p.from, split.candidates+1, max(latest, p.term)
+		split.to = p.from
+		split.candidates++
+		latest = max(latest, p.term)
 	}
 	return slices.DeleteFunc(all, func(s splitVote) bool {
 		return s.candidates < 2 || won[s.term] || s.term == latest && canBeWon(now, s.term)
@@ -239,7 +247,9 @@ func canBeWon(servers []server, term raft.Term) bool {
 	return slices.ContainsFunc(servers, func(candidate server) bool {
 		var yes []raft.NodeID
 		for _, s := range servers {
-			if s.CurrentTerm == term && s.VotedFor == candidate.id || s.up && (s.CurrentTerm < term || s.VotedFor == raft.None) {
+			hasVotedForIt := s.CurrentTerm == term && s.VotedFor == candidate.id
+			canStillVote := s.up && (s.CurrentTerm < term || s.VotedFor == raft.None)
+			if hasVotedForIt || canStillVote {
 				yes = append(yes, s.id)
 			}
 		}

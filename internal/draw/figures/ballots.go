@@ -92,7 +92,8 @@ func (h *ballots) observe(e *sim.Event) {
 		b.proposal, b.adopted = entryOfSlot(f.Entry), f.Reason == paxos.ReasonFound
 	case e.Kind == sim.Accepted && f.Slot == 1:
 		b := h.find(f.Ballot)
-		if advance(&b.acceptances[e.Server-1], stageOf(f.OK, agreed)); f.OK {
+		advance(&b.acceptances[e.Server-1], stageOf(f.OK, agreed))
+		if f.OK {
 			h.last[e.Server-1] = b.proposal
 		}
 	}

@@ -64,7 +64,8 @@ func (h *copies) step(c *sim.Cluster, index raft.Index, term raft.Term, of raft.
 		h.entry = &copied
 	}
 	// The leader of a joint configuration leaves it in the same instant in which it commits it.
-	if h.committed = h.entry != nil && owner.has(index, h.entry.Term) && owner.CommitIndex >= index; !h.committed || h.owner == raft.None {
+	h.committed = h.entry != nil && owner.has(index, h.entry.Term) && owner.CommitIndex >= index
+	if !h.committed || h.owner == raft.None {
 		h.owner, h.conf = owner.id, owner.Conf
 	}
 	last := owner.entry(owner.CommitIndex)

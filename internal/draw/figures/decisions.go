@@ -86,7 +86,9 @@ func (f *decisions) Draw(c *Canvas, m Moment) error {
 	c.Line(0, pitch+6, Width, pitch+6, "thin line")
 
 	longest := f.applied.longest()
-	agree, valid, finished := true, true, len(longest) >= min(f.Commands, len(f.proposed)) && len(longest) > 0
+	agree := true
+	valid := true
+	finished := len(longest) >= min(f.Commands, len(f.proposed)) && len(longest) > 0
 	y := pitch + 12
 	for _, s := range servers {
 		own := f.applied.of[s.id][:min(len(f.applied.of[s.id]), f.Commands)]
@@ -111,10 +113,14 @@ func (f *decisions) Draw(c *Canvas, m Moment) error {
 	}
 	y += 20
 	check := func(property string, holds bool, otherwise, tone string) {
-		mark := "✓"
-		if holds {
+		var mark string
+		switch {
+		case holds:
+			mark = "✓"
 			otherwise, tone = "ui.draw.decisions.holds", "ok"
-		} else if mark = "✕"; tone != "danger" {
+		case tone == "danger":
+			mark = "✕"
+		default:
 			mark = "…"
 		}
 		text := c.T(property)

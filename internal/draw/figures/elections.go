@@ -54,7 +54,8 @@ func (h *elections) observe(e *sim.Event) {
 	case e.Kind == sim.Tallied || e.Kind == sim.RoleChanged && f.Reason == raft.ReasonWon:
 		if one := h.latest(e.Server); one != nil && !one.over {
 			one.counted = slices.Clone(f.Servers)
-			if one.won = e.Kind == sim.RoleChanged; one.won {
+			one.won = e.Kind == sim.RoleChanged
+			if one.won {
 				h.all = append(slices.DeleteFunc(h.all, func(other *election) bool { return other == one }), one)
 			}
 		}

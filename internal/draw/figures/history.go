@@ -146,7 +146,8 @@ func (f *history) drawValues(c *Canvas, axis orderAxis, y float64) {
 		if change.at > axis.moments[0] {
 			b.X = axis.x(change.at)
 		}
-		if b.W = axisRight - b.X; i+1 < len(changes) {
+		b.W = axisRight - b.X
+		if i+1 < len(changes) {
 			if changes[i+1].at <= axis.moments[0] {
 				continue
 			}
@@ -167,11 +168,15 @@ func (f *history) drawValues(c *Canvas, axis orderAxis, y float64) {
 // to keep them apart.
 func (f *history) drawTitles(c *Canvas, axis orderAxis, ops []*operation, y float64) {
 	const gap = 12
-	titles, colors, total := make([]string, len(ops)), make([]Style, len(ops)), 0.0
+	titles := make([]string, len(ops))
+	colors := make([]Style, len(ops))
+	total := 0.0
 	for i, op := range ops {
 		_, stale := f.operations.effect(op)
 		// That a read is out of date is written below its bar. In the title, it would reach over the previous operation.
-		if titles[i], colors[i] = f.title(c, op, false), "client"; stale {
+		titles[i] = f.title(c, op, false)
+		colors[i] = "client"
+		if stale {
 			colors[i] = "danger"
 		}
 		total += TextWidth(titles[i], 15) * boldWidth
@@ -191,14 +196,18 @@ func (f *history) drawTitles(c *Canvas, axis orderAxis, ops []*operation, y floa
 
 func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y float64, now raft.Micros) {
 	at, stale := f.operations.effect(op)
-	color, outline, end := "client", "", op.Returned
+	color := "client"
+	outline := ""
+	end := op.Returned
 	if stale {
 		color = "danger"
 	}
 	left, right := axis.x(op.Invoked), axis.x(end)
 	c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", op.Client.String(), "text", f.title(c, op, stale))))
 	if op.Returned == 0 {
-		outline, end, right = " dashed", now, axisRight
+		outline = " dashed"
+		end = now
+		right = axisRight
 	}
 	c.Rect(Box{left, y - 14, right - left, 28}, 6, "solid thin surface")
 	c.Rect(Box{left, y - 14, right - left, 28}, 6, "tint thin "+color+outline)

@@ -61,7 +61,9 @@ func (f *lease) Step(c *sim.Cluster) {
 			clock, _ := c.ClockOf(id)
 			f.renewed = now - raft.Micros(float64(clock-(status.Lease.Until-span+drift))/clockRate(c, id))
 		}
-		f.term, f.until, f.length = status.CurrentTerm, status.Lease.Until, span-drift
+		f.term = status.CurrentTerm
+		f.until = status.Lease.Until
+		f.length = span - drift
 		switch {
 		case settings.Broken.Has(raft.RuleLeaseFromSend):
 			end, f.length = raft.Never, 0
@@ -233,7 +235,8 @@ func (f *lease) drawLease(t *timeline, y, rate float64) {
 		if real := milliseconds(last.to - last.from); real != text {
 			text = t.T("ui.draw.lease.drifted", "server", name, "own", text, "real", real)
 		}
-		left, right, width := t.x(last.from), t.x(last.to), min(TextWidth(text, small), Width-axisLeft)
+		left, right := t.x(last.from), t.x(last.to)
+		width := min(TextWidth(text, small), Width-axisLeft)
 		t.Path(fmt.Sprintf("M%s %sv-6H%sv6", num(left), num(y-15), num(right)), "thin text")
 		t.overLines(min(max((left+right)/2, axisLeft+width/2), Width-width/2), y-32, "text", text)
 		t.Say(t.T("ui.draw.lease.says.lease", "server", name, "text", text, "at", milliseconds(last.to-t.zero)))

@@ -77,14 +77,18 @@ func (f *lock) Draw(c *Canvas, _ Moment) error {
 func (f *lock) rows(c *Canvas) (rows []lockRow, applications []string) {
 	holder, tokens := "", map[string]raft.Index{}
 	for _, one := range f.applied.longest() {
-		name, key, tone := one.Value, "ui.draw.lock.writes", "text"
+		name := one.Value
+		key, tone := "ui.draw.lock.writes", "text"
 		switch isLock := one.Key == f.Key; {
 		case isLock && one.failed:
 			key, tone = "ui.draw.lock.denied", "muted"
 		case isLock && name == "":
-			key, tone, holder = "ui.draw.lock.expires", "candidate", ""
+			key, tone = "ui.draw.lock.expires", "candidate"
+			holder = ""
 		case isLock:
-			key, holder, tokens[name] = "ui.draw.lock.takes", name, one.index
+			key = "ui.draw.lock.takes"
+			holder = name
+			tokens[name] = one.index
 			if !slices.Contains(applications, name) {
 				applications = append(applications, name)
 			}

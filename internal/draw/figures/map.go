@@ -177,7 +177,9 @@ func (f *worldMap) drawReplies(c *Canvas, cluster *sim.Cluster, leader raft.Node
 	}
 	for i, trip := range trips {
 		y := y + 9 + pitch*(float64(i)+0.5)
-		name, text, width := trip.to.String()+" "+f.region(c, trip.to), milliseconds(trip.time), 0.0
+		name := trip.to.String() + " " + f.region(c, trip.to)
+		text := milliseconds(trip.time)
+		width := 0.0
 		bar, ink := "solid thin follower", "text"
 		if decided && i < needed {
 			bar, ink = "solid thin leader", "bold"

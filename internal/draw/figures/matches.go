@@ -62,7 +62,8 @@ func (f *matches) Draw(c *Canvas, m Moment) error {
 		c.Rect(Box{left, y + 3, right(row.index) - left, pitch - 6}, 5, style)
 		c.Text(max(left+8, right(row.index)-width/2), y+pitch/2, 15, "bold", strconv.Itoa(int(row.index)))
 		c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", name, "text", int(row.index))))
-		if y += pitch; i+1 == needed && !f.Blind {
+		y += pitch
+		if i+1 == needed && !f.Blind {
 			c.Line(0, y+2, Width, y+2, "thin dashed")
 			c.Text(Width, y+14, small, "end", c.T("ui.draw.matches.majority"))
 			y += 4

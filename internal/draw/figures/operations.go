@@ -52,7 +52,9 @@ type requestID struct {
 
 func (h *operations) observe(e *sim.Event) {
 	if h.latest == nil {
-		h.latest, h.writes, h.values = map[sim.Party]*operation{}, map[requestID]*operation{}, map[string][]valueChange{}
+		h.latest = map[sim.Party]*operation{}
+		h.writes = map[requestID]*operation{}
+		h.values = map[string][]valueChange{}
 	}
 	switch e.Kind {
 	case sim.Invoked:
@@ -61,7 +63,8 @@ func (h *operations) observe(e *sim.Event) {
 		fallthrough
 	case sim.Retried, sim.Returned:
 		op := h.latest[e.Operation.Client]
-		if op.Operation = *e.Operation; !op.isRead() {
+		op.Operation = *e.Operation
+		if !op.isRead() {
 			h.writes[requestID{op.Client, op.Serial}] = op
 		}
 		if n := len(op.attempts); n > 0 && e.Reason == "timeout" {
@@ -80,7 +83,7 @@ func (h *operations) observe(e *sim.Event) {
 			server, _ := m.To.Node()
 			h.latest[m.From].askedLeader = raft.None
 			h.latest[m.From].attempts = append(h.latest[m.From].attempts, attempt{at: e.At, server: server})
-		case m.Type != sim.ClientReply || op == nil || op.Returned != 0 || !m.Client.IsOf(m.To, op.Serial) || m.Client.Outcome != "ok" || len(op.attempts) == 0:
+		case op == nil || !op.succeedsWith(m):
 		case e.Kind == sim.Lost:
 			op.attempts[len(op.attempts)-1].replyLost = true
 		default:
@@ -145,4 +148,10 @@ func (h *operations) effect(op *operation) (at raft.Micros, stale bool) {
 		}
 	}
 	return op.answered, true
+}
+
+// succeedsWith reports whether m is a successful reply that the operation is still waiting for.
+func (op *operation) succeedsWith(m *sim.Message) bool {
+	isWaiting := op.Returned == 0 && len(op.attempts) > 0
+	return isWaiting && m.Type == sim.ClientReply && m.Client.IsOf(m.To, op.Serial) && m.Client.Outcome == "ok"
 }

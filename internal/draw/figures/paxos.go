@@ -58,8 +58,10 @@ func (f *synod) Draw(c *Canvas, m Moment) error {
 	}
 	y := 116.0
 	shown := f.history.all[max(0, len(f.history.all)-f.Ballots):]
-	if d.line = 19; len(shown) == 1 { // A lone ballot has room to show that its proposer talks to each acceptor.
-		d.line, y = 30, y+30
+	d.line = 19
+	if len(shown) == 1 { // A lone ballot has room to show that its proposer talks to each acceptor.
+		d.line = 30
+		y += 30
 		for _, s := range d.acceptors {
 			d.channel(shown[0], s.id, y)
 		}
@@ -107,7 +109,9 @@ func (d *synodDrawing) colorOf(e *raft.Entry) Style {
 
 func (d *synodDrawing) acceptor(s *server, blind bool) {
 	b := d.column(s.id, 1, 110)
-	x, name, width := b.X+b.W/2, s.id.String(), b.W-6
+	x := b.X + b.W/2
+	name := s.id.String()
+	width := b.W - 6
 	title, outline := d.T("ui.draw.paxos.acceptor", "server", name), "hollow follower"
 	if !s.up {
 		title, outline = d.T("ui.draw.paxos.crashed", "server", name), "hollow thin dashed muted"
@@ -165,7 +169,9 @@ func (d *synodDrawing) ballot(b *ballot, y float64) float64 {
 	n := countOf(b.promises, agreed)
 	key := "ui.draw.paxos.promises"
 	if b.proposal != nil {
-		height, n, key = height+line, b.accepted(), "ui.draw.paxos.acceptances"
+		height += line
+		n = b.accepted()
+		key = "ui.draw.paxos.acceptances"
 	}
 	title := d.T("ui.draw.paxos.proposer", "server", b.number.Proposer().String(), "ballot", b.number.String())
 	status, tone := d.T(key, "count", d.Count(n, len(d.acceptors))), "text"

@@ -41,7 +41,8 @@ func (f *reach) Draw(c *Canvas, m Moment) error {
 				yes = append(yes, servers[j].id)
 			}
 		}
-		count, tone, verdict := c.Count(countIn(s.Conf.Voters, yes), len(s.Conf.Voters)), "danger", c.T("ui.draw.reach.tooFew")
+		count := c.Count(countIn(s.Conf.Voters, yes), len(s.Conf.Voters))
+		tone, verdict := "danger", c.T("ui.draw.reach.tooFew")
 		if len(s.Conf.Voters) > 0 && hasMajority(&s.Conf, yes) {
 			tone, verdict = "ok", c.T("ui.draw.reach.majority")
 		}
@@ -55,18 +56,23 @@ func (f *reach) Draw(c *Canvas, m Moment) error {
 
 // cell draws what one server can expect from another, and reports whether that counts toward its majority.
 func (f *reach) cell(c *Canvas, cluster *sim.Cluster, s, other *server, b Box) bool {
-	shape, ink, text := "thin dashed muted", "muted", c.T("ui.draw.reach.noLink")
+	shape, ink := "thin dashed muted", "muted"
+	text := c.T("ui.draw.reach.noLink")
 	counts := false
 	switch {
 	case !other.up:
 		text = c.T("ui.draw.reach.down")
 	case roundTripOf(cluster, s.id, other.id) == raft.Never:
 	case f.Votes && other.isAheadOf(s):
-		shape, ink, text = "tint thin danger", "danger", c.T("ui.draw.reach.refuses")
-	case s.id == other.id:
-		shape, ink, text, counts = "solid thin follower", "inverse", c.T("ui.draw.reach.itself"), true
+		shape, ink = "tint thin danger", "danger"
+		text = c.T("ui.draw.reach.refuses")
 	default:
-		shape, ink, text, counts = "solid thin follower", "inverse", "✓", true
+		counts = true
+		shape, ink = "solid thin follower", "inverse"
+		text = "✓"
+		if s.id == other.id {
+			text = c.T("ui.draw.reach.itself")
+		}
 	}
 	c.Rect(b, 6, shape)
 	lines := wrap(text, small, b.W)

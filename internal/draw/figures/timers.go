@@ -175,7 +175,8 @@ func (f *timers) mark(t *timeline, servers []server) (splits []raft.Term) {
 					text = milliseconds(outage.to - outage.from)
 				}
 				captions := len(t.captions)
-				if t.band(shown, "danger", text); isFirst && len(t.captions) == captions {
+				t.band(shown, "danger", text)
+				if isFirst && len(t.captions) == captions {
 					t.explain("wash danger", "ui.draw.timers.noLeader")
 				}
 				isFirst = false
@@ -192,7 +193,9 @@ func (f *timers) stepDowns(t *timeline, laneY func(raft.NodeID) float64, height 
 			continue
 		}
 		side := math.Copysign(1, laneY(one.sender)-laneY(one.leader))
-		x, from, to := t.x(one.at)-3, laneY(one.sender)-side*12, laneY(one.leader)+side*height/2
+		x := t.x(one.at) - 3
+		from := laneY(one.sender) - side*12
+		to := laneY(one.leader) + side*height/2
 		text := t.T("ui.draw.time.term", "term", one.term)
 		t.Path(fmt.Sprintf("M%s %sV%sm-4 %sl4 %s 4 %[4]s", num(x), num(from), num(to), num(side*6), num(-side*6)), "danger")
 		t.Circle(x, from, 2.5, "solid danger")

@@ -54,7 +54,9 @@ func (f *twoPhase) row(c *Canvas, y float64, servers []server, sharded bool) flo
 	c.FitText(Width/2, y+16, 15, Width-16, "bold", title)
 	pitch := Width / float64(len(servers))
 	for i, s := range servers {
-		x, radius, shard := pitch*(float64(i)+0.5), min(19, pitch/2-3), 0
+		x := pitch * (float64(i) + 0.5)
+		radius := min(19, pitch/2-3)
+		shard := 0
 		if sharded {
 			shard = i
 		}

@@ -87,7 +87,11 @@ func separate(places []Point, radius float64, most Point) {
 			for j, b := range before {
 				x, y := math.Abs(a.X-b.X), math.Abs(a.Y-b.Y)
 				apart := math.Hypot(x, y)
-				if i != j && apart > 0 && (apart < 2*radius+6 || y < 2*radius+11 && x < ShortLabel/2+0.7*radius || y < 18 && x < ShortLabel+2) {
+				circlesTouch := apart < 2*radius+6
+				labelTouchesCircle := y < 2*radius+11 && x < ShortLabel/2+0.7*radius
+				labelsTouch := y < 18 && x < ShortLabel+2
+				tooClose := circlesTouch || labelTouchesCircle || labelsTouch
+				if i != j && apart > 0 && tooClose {
 					places[i].X = min(max(places[i].X+(a.X-b.X)/apart, -most.X/2), most.X/2)
 					places[i].Y = min(max(places[i].Y+(a.Y-b.Y)/apart, -most.Y/2), most.Y/2)
 				}
@@ -138,7 +142,9 @@ func (l *Layout) LabelRoom(at Point, clients []Point) float64 {
 func (l *Layout) Clients(n int) []Point {
 	const r, apart = ClientRadius, 2*ClientRadius + 12
 	width, height := min(l.Box.Width, l.across+230), min(l.Box.Height, 2*(l.Center.Y-l.Box.Y), l.down+230)
-	x, top, bottom := width/2-r-5, r+2-height/2, height/2-r-19
+	x := width/2 - r - 5
+	top := r + 2 - height/2
+	bottom := height/2 - r - 19
 	spots := []Point{
 		{x, top}, {x, bottom}, {x, (top + bottom) / 2}, {x, (3*top + bottom) / 4}, {x, (top + 3*bottom) / 4},
 		{x - apart, top}, {x - apart, bottom}, {0, 0}, {apart, 0}, {x, l.Box.Y + l.Box.Height - l.Center.Y - r}, {0, 20}, {0, 40},

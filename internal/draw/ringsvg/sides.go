@@ -10,8 +10,10 @@ import (
 func Sides(n int, isCut func(from, to int) bool) (sides [][]int) {
 	sideOf := make([]int, n)
 	for i := range sideOf {
-		if sideOf[i] = slices.IndexFunc(sides, func(side []int) bool { return !isCut(side[0], i) }); sideOf[i] < 0 {
-			sideOf[i], sides = len(sides), append(sides, nil)
+		sideOf[i] = slices.IndexFunc(sides, func(side []int) bool { return !isCut(side[0], i) })
+		if sideOf[i] < 0 {
+			sideOf[i] = len(sides)
+			sides = append(sides, nil)
 		}
 		sides[sideOf[i]] = append(sides[sideOf[i]], i)
 		for j := range i {
@@ -50,7 +52,9 @@ func seats(n int, sides [][]int) (angles []float64, order []int) {
 		for _, server := range side {
 			angles[server] = (float64(len(order)) + float64(i)*gap) * 2 * math.Pi / (float64(n) + float64(len(sides))*gap)
 			s, c := math.Sincos(usualAngle(server, n) - angles[server])
-			sin, cos, order = sin+s, cos+c, append(order, server)
+			sin += s
+			cos += c
+			order = append(order, server)
 		}
 	}
 	for _, server := range order {

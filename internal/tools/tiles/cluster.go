@@ -142,7 +142,9 @@ func cropped(svg string) string {
 	for _, rectangle := range rectangles.FindAllString(svg, -1) {
 		var x, y, width, height float64
 		if _, err := fmt.Sscanf(rectangle, `<rect x="%g" y="%g" width="%g" height="%g"`, &x, &y, &width, &height); err == nil {
-			top, right, bottom = min(top, y), max(right, x+width), max(bottom, y+height)
+			top = min(top, y)
+			right = max(right, x+width)
+			bottom = max(bottom, y+height)
 		}
 	}
 	const margin = 8
