@@ -128,7 +128,8 @@ func (w *World) tally(says string, match func(*group) bool) (line Line, first *g
 	names := make([]string, 0, MaxRanges)
 	for _, g := range w.groups {
 		if match(g) {
-			if names = append(names, g.name); first == nil {
+			names = append(names, g.name)
+			if first == nil {
 				first = g
 			}
 		}

@@ -75,7 +75,9 @@ func (w *World) moneyCard() Card {
 		if isAccount(w.clients[i].key) {
 			says = "point.ownMajority"
 		}
-		card.Title, card.Focus, point = Line{Says: "title.stuck", Range: g.name}, g.index, g.whyStopped(says)
+		card.Title = Line{Says: "title.stuck", Range: g.name}
+		card.Focus = g.index
+		point = g.whyStopped(says)
 	}
 	card.Lines = append(card.Lines, point)
 	return card
@@ -83,7 +85,10 @@ func (w *World) moneyCard() Card {
 
 func (w *World) moneyTitle() Line {
 	sum := w.committedBalance(accounts[0]).amount + w.committedBalance(accounts[1]).amount
-	switch locked, running, t := w.lockedAccounts(), w.runningTransfer(), w.chapter.transfer; {
+	locked := w.lockedAccounts()
+	running := w.runningTransfer()
+	t := w.chapter.transfer
+	switch {
 	case running != nil && running.decision == aborted:
 		return Line{Says: "title.aborted", Transfer: running.id}
 	case running != nil:

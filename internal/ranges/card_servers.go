@@ -10,7 +10,9 @@ import (
 const maxLines = 3
 
 func (w *World) serversCard() Card {
-	a, before, healthy := w.chapter.action, w.chapter.before, w.servers.healthy()
+	a := w.chapter.action
+	before := w.chapter.before
+	healthy := w.servers.healthy()
 	card := Card{Title: w.workTitle(), Lines: make([]Line, 1, 2*maxLines)}
 	add := func(says string, match func(*group) bool) {
 		if line, first := w.tally(says, match); first != nil {
@@ -24,7 +26,10 @@ func (w *World) serversCard() Card {
 		card.Lines[0] = Line{Says: a.Do, Servers: a.Servers}
 		add("lostLeader", func(g *group) bool {
 			old := before[g.index].Leader
-			return old != raft.None && worst == nil && a.Servers.has(old) && !healthy.has(old) && !g.row.Live.has(old)
+			if old == raft.None || worst != nil {
+				return false
+			}
+			return a.Servers.has(old) && !healthy.has(old) && !g.row.Live.has(old)
 		})
 	}
 	switch {
@@ -48,13 +53,18 @@ func (w *World) serversCard() Card {
 		if _, g := w.tally("", w.justStopped); g != nil {
 			worst = g
 		}
-		card.Title, card.Focus, point = stopped, worst.index, w.outagePoint(worst)
+		card.Title = stopped
+		card.Focus = worst.index
+		point = w.outagePoint(worst)
 		if !w.justStopped(worst) {
 			card.Title.Says = "title.stillStopped"
 		} else if w.servers.Cut == 0 && 2*healthy.len() > w.servers.Present.len() {
-			card.Title.Says, card.Title.Have, card.Title.Of = "title.stoppedAnyway", healthy.len(), w.servers.Present.len()
+			card.Title.Says = "title.stoppedAnyway"
+			card.Title.Have = healthy.len()
+			card.Title.Of = w.servers.Present.len()
 		}
-		if stopped.Says = "stopped"; stopped.N > 1 {
+		stopped.Says = "stopped"
+		if stopped.N > 1 {
 			card.Lines = append(card.Lines, stopped)
 		}
 		card.Lines = append(card.Lines, Line{Says: "noRepair", Range: worst.name, N: stopped.N})
@@ -83,8 +93,10 @@ func (w *World) failedZone(servers Set) string {
 
 func (w *World) outagePoint(g *group) Line {
 	point := g.whyStopped("point.ownMajority")
-	if point.Zone = w.failedZone(g.row.Lost); point.Zone != "" {
-		if point.Says = "point.sameZone"; w.run.Settings.Placement == AtRandom {
+	point.Zone = w.failedZone(g.row.Lost)
+	if point.Zone != "" {
+		point.Says = "point.sameZone"
+		if w.run.Settings.Placement == AtRandom {
 			point.Says = "point.randomZone"
 		}
 	}

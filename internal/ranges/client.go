@@ -51,7 +51,8 @@ func (c *client) ask(a sim.Action, onEffect func(), then func(*sim.Operation)) {
 	g := c.w.groupOf(a.Key)
 	c.await(func() bool { return !g.electing() && g.cluster.HasIdleClient() }, func() {
 		r := g.send(a, onEffect)
-		if c.request = r; a.Do == sim.DoWrite {
+		c.request = r
+		if a.Do == sim.DoWrite {
 			g.watched = r
 		}
 		c.await(func() bool { return r.reply != nil }, func() { then(r.reply) })
@@ -65,7 +66,8 @@ func (c *client) insist(a sim.Action, onEffect func(), then func(*sim.Operation)
 	c.needs = g
 	c.await(func() bool { return g.row.Leader != raft.None }, func() {
 		c.ask(a, onEffect, func(reply *sim.Operation) {
-			if c.needs = nil; reply.Outcome == sim.OutcomeUnknown {
+			c.needs = nil
+			if reply.Outcome == sim.OutcomeUnknown {
 				c.insist(a, onEffect, then)
 			} else {
 				then(reply)

@@ -75,7 +75,9 @@ func groupConfig(seed uint64, copies Set, values map[string]string) sim.Config {
 
 func (g *group) start(meter *budget.Meter, seed uint64, copies Set, values map[string]string, checkers []sim.Checker) (err error) {
 	cfg := groupConfig(seed, copies, values)
-	g.committed, g.requests, g.conf = cfg.NewMachine(), map[requestID]*request{}, voters{now: copies}
+	g.committed = cfg.NewMachine()
+	g.requests = map[requestID]*request{}
+	g.conf = voters{now: copies}
 	g.committed.Load(values, nil)
 	own := make([]sim.Checker, len(checkers))
 	for i, checker := range checkers {
@@ -97,7 +99,8 @@ func (g *group) try(a sim.Action) bool {
 
 // send starts an operation at the leader, or at any copy if there is none. The cluster must have an idle client.
 func (g *group) send(a sim.Action, onEffect func()) *request {
-	if a.To = g.row.Leader; a.To == raft.None && g.row.Live != 0 {
+	a.To = g.row.Leader
+	if a.To == raft.None && g.row.Live != 0 {
 		a.To = g.row.Live.ids()[0]
 	}
 	g.starting = &request{after: g.applied, onEffect: onEffect, to: a.To}

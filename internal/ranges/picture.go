@@ -28,7 +28,8 @@ func (w *World) request() Request {
 	}
 	shown := Request{Key: a.Key, Value: a.Value}
 	if r := w.chapter.asker.request; r != nil {
-		if shown.To, shown.Stored = r.to, r.stored; r.reply != nil {
+		shown.To, shown.Stored = r.to, r.stored
+		if r.reply != nil {
 			shown.Outcome = r.reply.Outcome
 		}
 		if !w.groupOf(a.Key).row.members().has(r.to) { // the planner has moved that copy since
@@ -73,12 +74,14 @@ func (w *World) bank() Bank {
 	bank := Bank{Shown: c.action.isAboutMoney() || c.action.Rule != ""}
 	for i, key := range accounts {
 		b := w.committedBalance(key)
-		if bank.Accounts[i] = (Account{Key: key, Range: w.groupOf(key).index, Amount: b.amount, Next: b.next}); b.locked {
+		bank.Accounts[i] = Account{Key: key, Range: w.groupOf(key).index, Amount: b.amount, Next: b.next}
+		if b.locked {
 			bank.Accounts[i].LockedBy = b.transfer
 		}
 	}
 	if t := c.transfer; t != nil {
-		if bank.Transfer, bank.Client = t.id, t.actor(); !t.private {
+		bank.Transfer, bank.Client = t.id, t.actor()
+		if !t.private {
 			bank.Decision, bank.Overtaken = t.decision, t.overtaken
 		}
 	}

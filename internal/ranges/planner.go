@@ -72,12 +72,14 @@ func (w *World) plan() {
 	isRound, moving := w.now%plannerRound == 0, false
 	for _, g := range w.groups {
 		if w.reaches(g) && (g.move != move{} || g.row.Moving != 0) {
-			if moving = true; isRound {
+			moving = true
+			if isRound {
 				w.advance(g)
 			}
 		}
 	}
-	if w.planner.waits = !moving; moving && !isRound {
+	w.planner.waits = !moving
+	if moving && !isRound {
 		return
 	}
 	for _, at := range w.planner.deadlines(w.now) {
@@ -132,7 +134,9 @@ func (w *World) nextMove(settled Set) (best *group, m move) {
 			for to := range (healthy & settled &^ g.conf.now).each {
 				gain := [3]int{(SetOf(from) &^ healthy).len(), before - misfit(g.conf.now^SetOf(from, to)), copies[from] - copies[to]}
 				if slices.Compare(gain[:], bestGain[:]) > 0 {
-					best, m, bestGain = g, move{from, to}, gain
+					best = g
+					m = move{from, to}
+					bestGain = gain
 				}
 			}
 		}

@@ -60,7 +60,8 @@ func (g *group) refresh(parts []Set) bool {
 		head = g.electable()
 	}
 	if status, ok := g.cluster.StatusOf(head); ok {
-		if g.conf = votersOf(&status.Conf); g.conf.old != 0 {
+		g.conf = votersOf(&status.Conf)
+		if g.conf.old != 0 {
 			g.joint = g.conf
 		}
 	}
@@ -68,7 +69,9 @@ func (g *group) refresh(parts []Set) bool {
 	if head == raft.None && g.row.Live.len() > g.row.Lost.len() {
 		g.row = g.joint.bestRow(parts) // the leader failed before the others learned that the joint configuration had ended
 	}
-	g.row.Leader, g.row.Stopped, g.stale = leader, head == raft.None, false
+	g.row.Leader = leader
+	g.row.Stopped = head == raft.None
+	g.stale = false
 	if g.watched != nil {
 		g.watched.stored = g.holders(g.watched)
 	}
@@ -81,7 +84,8 @@ func (g *group) electable() raft.NodeID {
 	var last [MaxServers + 1]raft.Entry
 	for id := range statuses {
 		s, _ := g.cluster.StatusOf(raft.NodeID(id))
-		if statuses[id] = s; len(s.Log) > 0 {
+		statuses[id] = s
+		if len(s.Log) > 0 {
 			last[id] = s.Log[len(s.Log)-1]
 		}
 	}

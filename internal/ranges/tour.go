@@ -33,8 +33,12 @@ func Tour() []Step {
 	const beforeRepairs = 1900 // the elections are over, and the lost copies are still in the picture
 
 	usual := Settings{Servers: 9, Ranges: 9, Copies: 3, Placement: AcrossZones}
-	oneRange, fiveCopies, atRandom := usual, usual, usual
-	oneRange.Ranges, fiveCopies.Copies, atRandom.Placement = 1, 5, AtRandom
+	oneRange := usual
+	oneRange.Ranges = 1
+	fiveCopies := usual
+	fiveCopies.Copies = 5
+	atRandom := usual
+	atRandom.Placement = AtRandom
 	write := at(500, Action{Do: DoWrite, Key: "dog", Value: "1"})
 	step("start", oneRange, 0)
 	step("split", usual, 0)

@@ -53,7 +53,9 @@ func (w *World) startTransfer(a Action) {
 		t.from, t.to = t.to, t.from
 	}
 	w.transfers = append(w.transfers, t)
-	t.id, w.chapter.transfer, w.chapter.reader = len(w.transfers), t, nil
+	t.id = len(w.transfers)
+	w.chapter.transfer = t
+	w.chapter.reader = nil
 	t.lock(accounts[:]) // always in this order, so that two transfers can't wait for each other
 }
 
@@ -98,7 +100,8 @@ func (t *transfer) lock(keys []string) {
 func (t *transfer) decide(wish string) {
 	if !t.private {
 		t.propose(t, wish, "stored."+wish, func(decision string) {
-			if t.late = decision != wish; t.late {
+			t.late = decision != wish
+			if t.late {
 				t.w.tell(Line{Says: "late", Transfer: t.id})
 			}
 			t.release(decision, t.from, t.to)

@@ -30,7 +30,9 @@ type place struct {
 
 // Draw returns the exercises of each variant. The variants have the same kinds, levels and ideas, so they are equally hard.
 func (e Exam) Draw() [][]practice.ID {
-	variants, places, used := make([][]practice.ID, e.Variants), e.places(), map[string]int{}
+	variants := make([][]practice.ID, e.Variants)
+	places := e.places()
+	used := map[string]int{}
 	for v := range variants {
 		source := practice.ID{Seed: e.Seed}.Random(fmt.Sprint("variant ", v))
 		if e.Version == 1 {
@@ -95,7 +97,9 @@ func shuffled(places []place, source *random.Source) (order []place) {
 // the order of the course.
 func (e Exam) places() (chosen []place) {
 	source, all := practice.ID{Seed: e.Seed}.Random("exam"), e.possiblePlaces()
-	kinds, ideas, aims := map[string]int{}, map[practice.Idea]int{}, map[practice.Aim]int{}
+	kinds := map[string]int{}
+	ideas := map[practice.Idea]int{}
+	aims := map[practice.Aim]int{}
 	for i := 0; i < e.Length && len(all) > 0; i++ {
 		best := all[cheapest(all, source, func(p place) []int {
 			distance := p.level - examLevels[i%len(examLevels)]

@@ -130,8 +130,10 @@ func (s Slot) Draw(secret, student string, attempt int) practice.ID {
 			level = 1 + n%practice.Levels
 		}
 		if id, ok := draw(level, string(s.Idea), n); ok {
-			if found++; !seen[kind.Case(id)] {
-				ids, seen[kind.Case(id)] = append(ids, id), true
+			found++
+			if !seen[kind.Case(id)] {
+				ids = append(ids, id)
+				seen[kind.Case(id)] = true
 			}
 		}
 	}

@@ -52,7 +52,9 @@ func drawRounds(d dice, servers, count int) (rounds []round, state Ballots, valu
 				r.acceptors = append(r.acceptors, idOf(i))
 			}
 			a := &state.Acceptors[i]
-			a.Promised, a.Accepted, latest[i] = ballot, append(a.Accepted, Proposal{ballot, value}), n+1
+			a.Promised = ballot
+			a.Accepted = append(a.Accepted, Proposal{ballot, value})
+			latest[i] = n + 1
 		}
 		rounds, values = append(rounds, r), append(values, value)
 	}

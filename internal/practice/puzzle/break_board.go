@@ -83,7 +83,9 @@ type learnedValue struct {
 // newBoard returns a board on which the setup has been played. Without buggy, the servers follow every rule.
 func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) (*board, error) {
 	cfg := clusterOf(f.servers)
-	cfg.DiskWrite, cfg.ClientTimeout, cfg.MaxEntriesPerAppend = 0, patience, f.batch
+	cfg.DiskWrite = 0
+	cfg.ClientTimeout = patience
+	cfg.MaxEntriesPerAppend = f.batch
 	if f.isPaxos() {
 		cfg.Algorithm, cfg.BrokenPaxos = sim.MultiPaxos, cfg.BrokenPaxos.Set(f.breaksPaxos, buggy)
 	} else if buggy {
@@ -122,7 +124,11 @@ func (b *board) record(e *sim.Event) {
 // clone returns a board for trying moves. It has no history, and describes nothing.
 func (b *board) clone() *board {
 	c, s := *b, *b.stage
-	c.stage, c.moves, c.steps, c.intents, c.operations = &s, nil, nil, nil, slices.Clone(b.operations)
+	c.stage = &s
+	c.moves = nil
+	c.steps = nil
+	c.intents = nil
+	c.operations = slices.Clone(b.operations)
 	s.notes, c.evidence = nil, nil
 	s.cluster = b.cluster.Fork(func(e *sim.Event) {
 		s.meter.Observe(e)
@@ -341,7 +347,8 @@ func (b *board) attempt(moves []string) {
 		if v := b.violation(); v != nil && v.Property == string(b.bug.goal) {
 			return
 		}
-		if b.play(move); errors.Is(b.err, practice.ErrAnswer) && b.violation() != nil {
+		b.play(move)
+		if errors.Is(b.err, practice.ErrAnswer) && b.violation() != nil {
 			b.err = nil
 			return
 		}
@@ -372,7 +379,9 @@ func (b *board) progress() Progress {
 	at := Progress{Position: b.focused(b.position()), Over: b.healed}
 	at.Steps, at.Labels = b.steps, at.labels(b.words)
 	if v := b.violation(); v != nil {
-		at.Violation, at.Harmed, at.HarmedAt = b.describeViolation(v), v.Servers, int(v.Index)
+		at.Violation = b.describeViolation(v)
+		at.Harmed = v.Servers
+		at.HarmedAt = int(v.Index)
 	} else {
 		at.Notice = b.describeNotice()
 	}

@@ -33,7 +33,9 @@ func (b *board) recordOperation(e *sim.Event) {
 		return
 	}
 	op := &b.operations[o.ID-1]
-	op.Done, op.Failed, op.returned = true, o.Outcome != sim.OutcomeOK, e.At
+	op.Done = true
+	op.Failed = o.Outcome != sim.OutcomeOK
+	op.returned = e.At
 	if op.Op == opRead {
 		op.Value = shownValue(o.Result)
 	}
@@ -97,7 +99,8 @@ func (b *board) unexplained(v *sim.Violation) (op, missed ClientCall) {
 		}
 	}
 	for _, o := range b.operations {
-		if o.Done && !o.Failed && o.Value != op.Value && o.returned < op.invoked && o.returned >= missed.returned {
+		hasOtherValue := o.Done && !o.Failed && o.Value != op.Value
+		if hasOtherValue && o.returned < op.invoked && o.returned >= missed.returned {
 			missed = o
 		}
 	}

@@ -120,7 +120,8 @@ func (b *board) reroute(earlier []intent) []intent {
 	slices.SortStableFunc(plans, func(a, b []intent) int { return len(a) - len(b) })
 	best := b.shorten(b.follow(earlier))
 	for _, route := range plans[:min(len(plans), maxShortened)] {
-		if route = b.shorten(route); best == nil || len(route) < len(best) {
+		route = b.shorten(route)
+		if best == nil || len(route) < len(best) {
 			best = route
 		}
 	}
@@ -142,7 +143,8 @@ func casts(servers []raft.NodeID, n int) (all [][]raft.NodeID) {
 
 // route returns the moves that were made on a clone if they solve the exercise, or else nil.
 func (b *board) route() []intent {
-	if b.settle(); b.err != nil || b.violation() == nil {
+	b.settle()
+	if b.err != nil || b.violation() == nil {
 		return nil
 	}
 	return b.intents

@@ -123,13 +123,15 @@ func (c *challenge) prepare(ctx context.Context, level int, w words) bool {
 	}
 	waiting := map[sim.Party]int{}
 	for _, m := range slices.Backward(b.messages()) {
-		if waiting[m.To]++; waiting[m.To] > maxWaiting && !slices.Contains(c.solution, fmt.Sprint(doDeliver, " ", m.ID)) {
+		waiting[m.To]++
+		if waiting[m.To] > maxWaiting && !slices.Contains(c.solution, fmt.Sprint(doDeliver, " ", m.ID)) {
 			b.play(fmt.Sprint(doDrop, " ", m.ID))
 		}
 	}
 	c.setup = slices.Clone(b.moves)
 	start := b.position()
-	if c.start = b.focused(start); level == 1 && len(start.Servers) > 3 {
+	c.start = b.focused(start)
+	if level == 1 && len(start.Servers) > 3 {
 		c.spareUnused()
 	}
 	if len(c.setup) > maxSetup || b.logs().longest() >= maxLog {

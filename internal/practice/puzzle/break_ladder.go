@@ -50,7 +50,8 @@ func WithBug(name string, level int, seed uint64) (id practice.ID, ok bool) {
 	}
 	id = practice.ID{Kind: breakIt3.Name, Level: min(max(level, f.levels[0]), f.levels[1]), Seed: seed}
 	for source := id.Random("bug"); ; {
-		if id.Seed = source.Uint64() & practice.MaxSeed; breakIt3.AimOf(id) == f.aim() {
+		id.Seed = source.Uint64() & practice.MaxSeed
+		if breakIt3.AimOf(id) == f.aim() {
 			return id, true
 		}
 	}
@@ -58,7 +59,9 @@ func WithBug(name string, level int, seed uint64) (id practice.ID, ok bool) {
 
 // Verdict returns the question of safe-change about the bug of a break-it exercise. The puzzle's solution proves the answer.
 func Verdict(e *practice.Exercise, printer *i18n.Printer) practice.Turn {
-	w, f, whole := words{printer}, bugWith(e.Aim), e.Turns[0]
+	w := words{printer}
+	f := bugWith(e.Aim)
+	whole := e.Turns[0]
 	right, algorithm := unsafe, "raft"
 	if f.goal == progress {
 		right = slow

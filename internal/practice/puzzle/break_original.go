@@ -76,7 +76,8 @@ func onOriginal(ctx context.Context, played *board, setup int) (Progress, error)
 }
 
 func (c *comparison) play(move string) (changed, original reaction) {
-	if changed = c.buggy.try(move); c.buggy.err != nil {
+	changed = c.buggy.try(move)
+	if c.buggy.err != nil {
 		return changed, original
 	}
 	verb, subject, _ := strings.Cut(move, " ")
@@ -116,7 +117,9 @@ func (c *comparison) pair(buggy, sound []Envelope, fits func(a, b Envelope) bool
 	for _, a := range buggy {
 		id := fmt.Sprint(a.ID)
 		for _, b := range sound {
-			if c.twins[id] == 0 && !c.taken[b.ID] && a.Type == b.Type && a.From == b.From && a.To == b.To && fits(a, b) {
+			areFree := c.twins[id] == 0 && !c.taken[b.ID]
+			sameLink := a.From == b.From && a.To == b.To
+			if areFree && sameLink && a.Type == b.Type && fits(a, b) {
 				c.twins[id], c.taken[b.ID] = b.ID, true
 			}
 		}
@@ -125,7 +128,9 @@ func (c *comparison) pair(buggy, sound []Envelope, fits func(a, b Envelope) bool
 
 // detail returns what the last sentence about the original code leaves out, given the sentence about the changed code.
 func (c *comparison) detail(was string, changed, original reaction) string {
-	w, text, m := c.sound.words, c.sound.steps[len(c.sound.steps)-1], original.message
+	w := c.sound.words
+	text := c.sound.steps[len(c.sound.steps)-1]
+	m := original.message
 	switch {
 	case text == was, m != nil && m.OK == changed.message.OK && text == w.text("break.step.nothing", "server", m.To, "message", m.phrase(w)):
 		return original.unlike(changed, c.sound.bug, w)
@@ -137,7 +142,8 @@ func (c *comparison) detail(was string, changed, original reaction) string {
 
 // try makes a move if it is possible.
 func (s *side) try(move string) reaction {
-	if s.play(move); errors.Is(s.err, practice.ErrAnswer) {
+	s.play(move)
+	if errors.Is(s.err, practice.ErrAnswer) {
 		s.err = nil
 		return reaction{}
 	}
@@ -167,8 +173,9 @@ func (e reaction) unlike(changed reaction, f *bug, w words) string {
 		return w.text("break.original."+key, append(args, "server", e.after.Name)...)
 	}
 	isCounting := e.after.Role == "candidate" && changed.before.Role == "candidate" && e.message != nil && e.message.OK
+	sendsLater := e.early < changed.early && len(e.sent) == len(changed.sent)
 	switch {
-	case f.savesLate() && (e.message != nil || f.isPaxos()) && e.early < changed.early && len(e.sent) == len(changed.sent):
+	case f.savesLate() && (e.message != nil || f.isPaxos()) && sendsLater:
 		return say("savesFirst")
 	case isCounting && (changed.after.Role == "leader" || differs(func(s Seat) any { return len(s.Votes) })):
 		if len(e.after.Votes) == len(e.before.Votes) {

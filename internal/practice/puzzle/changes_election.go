@@ -165,7 +165,9 @@ var electionChanges = []change{
 	{name: "slow-clock-with-lease", levels: [2]int{1, 3}, idea: practice.Timing, belief: leaderIsAuthority, verdict: unsafe,
 		servers: 3, leader: "a",
 		configure: func(cfg *sim.Config, _ bool) {
-			cfg.CheckQuorum, cfg.LeaderLease, cfg.ElectionTimeout = true, true, [2]raft.Micros{1000 * ms, 1100 * ms}
+			cfg.CheckQuorum = true
+			cfg.LeaderLease = true
+			cfg.ElectionTimeout = [2]raft.Micros{1000 * ms, 1100 * ms}
 		},
 		script: func(s *scene) {
 			s.start()
@@ -229,7 +231,8 @@ func (s *scene) crashAndProbe(servers ...raft.NodeID) {
 
 func (s *scene) probeNetwork(conditions sim.Action) {
 	s.start()
-	if conditions.Do = sim.DoNetwork; s.changed {
+	if s.changed {
+		conditions.Do = sim.DoNetwork
 		s.try(conditions)
 	}
 	s.probe(s.a)

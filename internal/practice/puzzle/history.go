@@ -219,7 +219,9 @@ func (h History) reversal() (best reversal, found bool) {
 		for _, writes := range []bool{true, false} {
 			for a := range ops {
 				for b := range ops {
-					if ops[a].Value == u && ops[b].Value == v && ops[a].End < ops[b].Start && (!writes || ops[a].Op == opWrite && ops[b].Op == opWrite) {
+					haveValues := ops[a].Value == u && ops[b].Value == v
+					areWrites := ops[a].Op == opWrite && ops[b].Op == opWrite
+					if haveValues && ops[a].End < ops[b].Start && (!writes || areWrites) {
 						return a, b, true
 					}
 				}
@@ -236,7 +238,11 @@ func (h History) reversal() (best reversal, found bool) {
 			if ops[late].Value == 0 {
 				first, second = -1, -1
 			}
-			if r := (reversal{newer, late, first, second}); ok && ops[newer].Value != 0 && (!found || h.isStaleRead(r) && !h.isStaleRead(best)) {
+			if !ok || ops[newer].Value == 0 {
+				continue
+			}
+			r := reversal{newer, late, first, second}
+			if !found || h.isStaleRead(r) && !h.isStaleRead(best) {
 				best, found = r, true
 			}
 		}

@@ -30,7 +30,9 @@ var linearizable = practice.Kind{
 }
 
 func generateLinearizable(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
-	d, w, m := diceOf(id), words{printer}, aim.Misconception
+	d := diceOf(id)
+	w := words{printer}
+	m := aim.Misconception
 	t := [...]traffic{{operations: d.between(3, 4), clients: 2}, {operations: 5, clients: 3}, {operations: 6, clients: 4}}[id.Level-1]
 	t.staleReads = m == anyOrderWillDo || m == overlapAllowsAnyOf
 	t.lostReply = m == noReplyNoEffect || id.Level == 3 && d.percent(40)
@@ -47,7 +49,8 @@ func generateLinearizable(ctx context.Context, id practice.ID, aim practice.Aim,
 	if err != nil {
 		return nil, err
 	}
-	if load.play(s); s.err != nil {
+	load.play(s)
+	if s.err != nil {
 		return nil, s.err
 	}
 
@@ -100,7 +103,16 @@ func (h History) surprise(m practice.Misconception) (write, read int) {
 			misses := w.Start < r.Start && r.Start < w.End && (r.Value == 0 || slices.ContainsFunc(h.Operations, func(old Operation) bool {
 				return old.Value == r.Value && old.End < w.Start
 			}))
-			if m == effectAtReply && sees && r.End < w.End && !w.Pending || m == noReplyNoEffect && sees && w.Pending || m == effectAtRequest && misses {
+			var surprises bool
+			switch m {
+			case effectAtReply:
+				surprises = sees && r.End < w.End && !w.Pending
+			case noReplyNoEffect:
+				surprises = sees && w.Pending
+			case effectAtRequest:
+				surprises = misses
+			}
+			if surprises {
 				return write, read
 			}
 		}
@@ -144,7 +156,9 @@ func markHistory(load workload, m practice.Misconception, w words, answer json.R
 		mark.Right, mark.Detail = *given.Linearizable, Highlight{Operations: []int{write, read}}
 		if mark.Right {
 			if i, mistake := load.mistake(given.Points, name, w); i >= 0 {
-				mark.Right, why, mark.Detail = false, mistake, Highlight{Operations: []int{i}}
+				mark.Right = false
+				why = mistake
+				mark.Detail = Highlight{Operations: []int{i}}
 			}
 		}
 		mark.Accepted = w.text("history.accepted")

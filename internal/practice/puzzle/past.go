@@ -66,7 +66,8 @@ func (p *past) draw(d dice, z size) bool {
 			r.leader = d.below(z.servers)
 		}
 		length := len(p.logs[r.leader]) + 1 + r.writes
-		if writes += r.writes; length > z.entries || writes > maxWrites {
+		writes += r.writes
+		if length > z.entries || writes > maxWrites {
 			return false
 		}
 		for i, l := range p.logs {

@@ -139,7 +139,9 @@ func generatePaxosValue(ctx context.Context, id practice.ID, aim practice.Aim, p
 	for meter := budget.From(ctx); ; {
 		q.rounds, q.Ballots, q.answer.Propose = drawRounds(d, servers, rounds)
 		q.answer.Chosen = q.firstChosen(q.proposals(nil, false)).Value
-		if q.believed(aim.Misconception, q.answer) != q.answer && (id.Level == 1 || len(q.values()) > 1) && (!sharper || q.defeatsShortcut()) {
+		misleads := q.believed(aim.Misconception, q.answer) != q.answer
+		hasEnoughValues := id.Level == 1 || len(q.values()) > 1
+		if misleads && hasEnoughValues && (!sharper || q.defeatsShortcut()) {
 			break
 		}
 		meter.Spend(3 * planCost)

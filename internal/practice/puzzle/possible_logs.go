@@ -181,7 +181,8 @@ func generatePossibleLogs(ctx context.Context, id practice.ID, aim practice.Aim,
 	property := overlooked[aim.Misconception]
 	var err error
 	q.past, err = findPast(ctx, d, z, w, func(p *past) bool {
-		if q.logs = p.logs; property != "" {
+		q.logs = p.logs
+		if property != "" {
 			q.logs = forge(p, property, d)
 			q.flaws = flawsOf(q.logs, q.logs.newest().lastTerm())
 		}
@@ -232,7 +233,8 @@ func (q *logsPuzzle) accepted() (all []any) {
 			}
 		}
 		slices.SortFunc(key.Entries, func(a, b Entry) int { return cmp.Or(cmp.Compare(a.Server, b.Server), a.Index-b.Index) })
-		if key.Entries = slices.Compact(key.Entries); len(key.Entries) > 0 {
+		key.Entries = slices.Compact(key.Entries)
+		if len(key.Entries) > 0 {
 			all = append(all, key)
 		}
 	}
@@ -286,7 +288,9 @@ func (q *logsPuzzle) mark(answer json.RawMessage) (practice.Mark, error) {
 
 // markPossible explains why the logs are possible, starting with the property that the learner thought was violated.
 func (q *logsPuzzle) markPossible(given LogsAnswer) practice.Mark {
-	ls, w, term := q.logs, q.words, len(q.past.reigns)
+	ls := q.logs
+	w := q.words
+	term := len(q.past.reigns)
 	mark := practice.Mark{Right: given.Verdict == possible}
 	leader := q.past.reigns[term-1].leader
 	var why string

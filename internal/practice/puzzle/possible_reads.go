@@ -50,7 +50,10 @@ type Outcome struct {
 
 func readsGenerator(version int) func(context.Context, practice.ID, practice.Aim, *i18n.Printer) ([]practice.Turn, error) {
 	return func(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
-		d, w, meter, m := diceOf(id), words{printer}, budget.From(ctx), aim.Misconception
+		d := diceOf(id)
+		w := words{printer}
+		meter := budget.From(ctx)
+		m := aim.Misconception
 		for {
 			meter.Spend(planCost)
 			if err := meter.Err(); err != nil {
@@ -111,7 +114,9 @@ func (r *Requests) schedule(d dice, retried int) {
 	x, applied := r.Initial, make([]bool, len(r.Requests))
 	apply := func(i int) {
 		if one := &r.Requests[i]; !applied[i] {
-			if applied[i], x = true, one.applyTo(x); one.Op == opRead && i < len(r.Requests)-1 {
+			applied[i] = true
+			x = one.applyTo(x)
+			if one.Op == opRead && i < len(r.Requests)-1 {
 				one.Value = x
 			}
 		}
@@ -149,7 +154,10 @@ func (r *Requests) schedule(d dice, retried int) {
 // offer picks the values to choose from. It reports whether there are enough, and the misconception leads to a wrong selection.
 func (r *Requests) offer(d dice, count int, orderings map[string]ordering, m practice.Misconception, meter *budget.Meter) bool {
 	possible, believed := valuesWith(orderings, noBreach), r.believedValues(m, orderings, meter)
-	if len(possible) >= count || len(orderings) < count || slices.Equal(possible, believed) || len(possible) == 1 && !d.percent(20) {
+	if len(possible) >= count || len(orderings) < count || slices.Equal(possible, believed) {
+		return false
+	}
+	if len(possible) == 1 && !d.percent(20) {
 		return false
 	}
 	impossible := valuesWith(orderings, breachRanks[1:]...)
@@ -181,7 +189,9 @@ func (r Requests) believedValues(m practice.Misconception, orderings map[string]
 	for i, one := range r.Requests {
 		switch own := &seen.Requests[i]; {
 		case m == effectAtRequest:
-			own.End, own.Retry, own.Pending = one.Start, 0, false
+			own.End = one.Start
+			own.Retry = 0
+			own.Pending = false
 		case m == effectAtReply, m == noReplyNoEffect && one.Pending:
 			own.Start, own.Retry = one.End, 0
 		case m == updateIsAtomic && one.writesBack():

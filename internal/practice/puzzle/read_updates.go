@@ -73,13 +73,20 @@ func (r *Requests) interleave(d dice) {
 	}
 	for r.Span = 1; len(waiting)+len(started) > 0; r.Span++ {
 		at := len(started)
-		// The last client is the one in question, and mostly comes late enough to see the result.
-		if at == 0 || len(waiting) > 1 && d.percent(45) || len(waiting) == 1 && d.percent(10) {
-			started, waiting = append(started, waiting[0]), waiting[1:]
+		chance := 45
+		if len(waiting) == 1 {
+			// The last client is the one in question, and mostly comes late enough to see the result.
+			chance = 10
+		}
+		if at == 0 || len(waiting) > 0 && d.percent(chance) {
+			started = append(started, waiting[0])
+			waiting = waiting[1:]
 		} else {
 			at = d.below(at)
 		}
-		if *started[at][0], started[at] = r.Span, started[at][1:]; len(started[at]) == 0 {
+		*started[at][0] = r.Span
+		started[at] = started[at][1:]
+		if len(started[at]) == 0 {
 			started = slices.Delete(started, at, at+1)
 		}
 	}

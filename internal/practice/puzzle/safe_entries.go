@@ -66,8 +66,16 @@ func generateSafeEntries(ctx context.Context, id practice.ID, aim practice.Aim, 
 			return false // this only saves the search
 		}
 		safe := inEveryWinner(futures(ls)...)
-		return len(safe) >= atLeast && len(safe) < len(ls.newest()) && len(safe) != believedSafe(ls, aim.Misconception) &&
-			(!beyondShared || len(safe) > believedSafe(ls, needsEveryServer)) && survives(ls, safe, budget.From(ctx))
+		if len(safe) < atLeast || len(safe) >= len(ls.newest()) {
+			return false
+		}
+		if len(safe) == believedSafe(ls, aim.Misconception) {
+			return false
+		}
+		if beyondShared && len(safe) <= believedSafe(ls, needsEveryServer) {
+			return false
+		}
+		return survives(ls, safe, budget.From(ctx))
 	})
 	if err != nil {
 		return nil, err
@@ -87,7 +95,8 @@ func safeEntriesTurn(p *past, aim practice.Aim, w words) practice.Turn {
 			return practice.Mark{}, fmt.Errorf("%w: the index must be from 0 to %d", practice.ErrAnswer, ls.longest())
 		}
 		mark := explainSafety(p, safe, firstLoss(all, safe), given, w)
-		if mark.Right = given == len(safe); !mark.Right {
+		mark.Right = given == len(safe)
+		if !mark.Right {
 			mark.Misconception = firstBelief(aim, safetyBeliefs, func(m practice.Misconception) bool { return given == believedSafe(ls, m) })
 		}
 		return mark, nil

@@ -60,8 +60,10 @@ func everyLeader(now logs, meter *budget.Meter, meets func(log) bool, isSettled 
 	seen := map[state]bool{}
 	visit := func(s state) {
 		meter.Spend(moveCost)
-		if slices.Sort(s.logs[:len(now)]); !seen[s] {
-			seen[s], queue = true, append(queue, s)
+		slices.Sort(s.logs[:len(now)])
+		if !seen[s] {
+			seen[s] = true
+			queue = append(queue, s)
 		}
 	}
 	var start state

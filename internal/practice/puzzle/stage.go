@@ -40,7 +40,10 @@ type stage struct {
 
 func clusterOf(servers int) sim.Config {
 	cfg := sim.DefaultConfig()
-	cfg.Engine, cfg.Servers, cfg.Latency, cfg.Jitter = engine, servers, hop, 0
+	cfg.Engine = engine
+	cfg.Servers = servers
+	cfg.Latency = hop
+	cfg.Jitter = 0
 	return cfg
 }
 

@@ -87,6 +87,8 @@ func (a *arrival) decide(ask Ask, choices ...string) *decision {
 
 // is sets the situation, its rule and the arguments of its reason.
 func (d *decision) is(s situation, r rule, args ...any) *decision {
-	d.situation, d.rule, d.reason = s, r, say(s, args...)
+	d.situation = s
+	d.rule = r
+	d.reason = say(s, args...)
 	return d
 }

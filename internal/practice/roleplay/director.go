@@ -65,7 +65,8 @@ func direct(ctx context.Context, source *random.Source, s *script) ([]*decision,
 			if err := meter.Err(); err != nil {
 				return nil, err
 			}
-			if d.step(); d.hasKey && len(d.taken) == s.turns {
+			d.step()
+			if d.hasKey && len(d.taken) == s.turns {
 				return d.taken, nil
 			}
 		}
@@ -94,7 +95,8 @@ func (d *director) step() {
 		// Until the key turn, the director may give up the turns so far to move the learner's state along.
 		d.shielded = d.hasKey || d.random.Happens(0.6)
 		before := d.changes
-		if d.churn(d.elections); d.changes != before {
+		d.churn(d.elections)
+		if d.changes != before {
 			d.taken, d.meanwhile = nil, nil
 		}
 	}
@@ -120,7 +122,9 @@ func (d *director) stir() bool {
 // available returns one cue for each situation that the exercise can use and hasn't used yet.
 func (d *director) available() []cue {
 	if d.cuesAt != d.changes {
-		d.cues, d.cuesAt, d.rehearsed = nil, d.changes, 0
+		d.cues = nil
+		d.cuesAt = d.changes
+		d.rehearsed = 0
 		if d.crash != nil {
 			d.offer(d.crash(d.world), 0)
 		}

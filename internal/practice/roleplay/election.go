@@ -33,7 +33,8 @@ func askVote(a *arrival) *decision {
 			d.is("vote.newTerm", once)
 			refusal.belief = voteIsForever
 		case sameLog:
-			if d.is("vote.first", once); last == 0 {
+			d.is("vote.first", once)
+			if last == 0 {
 				d.reason = say("vote.firstEver")
 			}
 		case m.LogTerm == lastTerm:

@@ -59,7 +59,8 @@ func (d *decision) enactWith(t *trial, given Answer, rules []string) bool {
 	if d.arriving != 0 {
 		sent := t.NewestID()
 		t.ignoring(rules, func() { t.Deliver(d.misread(t, given)) })
-		if reply = t.between(t.you, d.scene.Message.From, false); reply != nil && reply.ID <= sent {
+		reply = t.between(t.you, d.scene.Message.From, false)
+		if reply != nil && reply.ID <= sent {
 			reply = nil
 		}
 	}
@@ -190,7 +191,8 @@ func (t *trial) forge(from raft.NodeID, content sim.Message) *sim.Message {
 	*m = sim.Message{ID: m.ID, Sent: m.Sent, Ends: m.Ends, From: sim.Server(from), To: sim.Server(t.you), Raft: content.Raft, Paxos: content.Paxos}
 	name := m.Raft.Kind.String()
 	if p := m.Paxos; p != nil {
-		p.From, p.To, name = from, t.you, p.Kind.String()
+		p.From, p.To = from, t.you
+		name = p.Kind.String()
 	} else {
 		m.Raft.From, m.Raft.To = from, t.you
 	}
@@ -234,7 +236,9 @@ func (t *trial) remember(kept []string, now, old raft.Status) bool {
 		}
 		return old
 	}
-	term, vote, log := keeps("currentTerm", "promised").CurrentTerm, keeps("votedFor").VotedFor, slices.Clone(keeps("log", "accepted").Log)
+	term := keeps("currentTerm", "promised").CurrentTerm
+	vote := keeps("votedFor").VotedFor
+	log := slices.Clone(keeps("log", "accepted").Log)
 	t.Try(sim.Action{Do: sim.DoWipe, Server: t.you})
 	t.Try(sim.Action{Do: sim.DoRestart, Server: t.you})
 	if t.isPaxos {
@@ -255,5 +259,6 @@ func (t *trial) remember(kept []string, now, old raft.Status) bool {
 	}
 	t.play(move{verb: reboot, by: t.you})
 	got, up := t.StatusOf(t.you)
-	return up && got.CurrentTerm == term && (t.isPaxos || got.VotedFor == vote) && slices.Equal(termsOf(got.Log), termsOf(log))
+	hasVote := t.isPaxos || got.VotedFor == vote
+	return up && got.CurrentTerm == term && hasVote && slices.Equal(termsOf(got.Log), termsOf(log))
 }

@@ -89,7 +89,8 @@ func (d *decision) deed(n narrator, given Answer) string {
 	}
 	switch s.Ask {
 	case AskRole:
-		if key = "role.wins"; given.Choice == s.State.Role {
+		key = "role.wins"
+		if given.Choice == s.State.Role {
 			key = "role.stays"
 		}
 	case AskAppend:

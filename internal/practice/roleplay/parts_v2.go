@@ -105,7 +105,8 @@ func askAnyBallot(w *world) *decision {
 	}
 	s, others := &d.scene.State, w.cast()
 	round, owner := paxos.Ballot(d.answer.Ballot).Round(), others[1]
-	if d.also = nil; w.random.Happens(0.25) {
+	d.also = nil
+	if w.random.Happens(0.25) {
 		owner = w.you
 		d.also = []Answer{{Ballot: int(paxos.BallotOf(round+1, owner))}}
 	}

@@ -174,7 +174,9 @@ func askPropose(a *arrival) *decision {
 // askChosen asks a proposer whether its value is chosen after an acceptance (§2.3).
 func askChosen(a *arrival) *decision {
 	m, s := a.Message, &a.State
-	if m.Type != "Accepted" || !m.OK || s.Role != "proposing" || s.Accepted == nil || s.CommitIndex > 0 {
+	isAcceptance := m.Type == "Accepted" && m.OK
+	isUndecided := s.Role == "proposing" && s.Accepted != nil && s.CommitIndex <= 0
+	if !isAcceptance || !isUndecided {
 		return nil
 	}
 	d := a.decide(AskChosen, "wait", "chosen")
@@ -202,7 +204,9 @@ func askBallot(w *world) *decision {
 	}
 	d.after = *s
 	_, ballot, _ := c.RoleOf(w.you)
-	d.scene.Ask, d.answer.Ballot, d.after.Promised = AskBallot, int(ballot), int(ballot)
+	d.scene.Ask = AskBallot
+	d.answer.Ballot = int(ballot)
+	d.after.Promised = int(ballot)
 	for round := range paxos.Ballot(ballot).Round() {
 		own := int(paxos.BallotOf(round+1, w.you))
 		d.scene.Ballots = append(d.scene.Ballots, own)

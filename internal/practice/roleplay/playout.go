@@ -51,7 +51,9 @@ func (d *decision) playOut(ctx context.Context, p *i18n.Printer, given Answer, p
 		}
 	}
 	s.Cast(prepared.culprit(), d.scene.You)
-	s.Outcome, s.Own, s.Damage = outcome, &own, p.T("exercise.playout.title."+prepared.property)
+	s.Outcome = outcome
+	s.Own = &own
+	s.Damage = p.T("exercise.playout.title." + prepared.property)
 	return s, nil
 }
 
@@ -64,7 +66,8 @@ func (t *trial) search() (best []move, found bool) {
 	limit := t.meter.Spent() + min(searchBudget, t.meter.Left()/2)
 	for finds := 0; finds < enoughFinds && t.meter.Spent() < limit && t.meter.Err() == nil; {
 		if moves, ok := t.fork().improvise(&source); ok {
-			if moves = t.shorten(moves); !found || len(moves) < len(best) {
+			moves = t.shorten(moves)
+			if !found || len(moves) < len(best) {
 				best, found = moves, true
 			}
 			finds++
@@ -103,7 +106,8 @@ func (t *trial) improvise(source *random.Source) (moves []move, damaged bool) {
 				if to == by {
 					continue
 				}
-				if try(move{agree, to, by}); newerTerms || t.Term(to) <= t.Term(by) {
+				try(move{agree, to, by})
+				if newerTerms || t.Term(to) <= t.Term(by) {
 					try(move{talk, by, to})
 				}
 			}

@@ -118,7 +118,8 @@ func staleVoter(w *world) {
 
 func staleFollower(w *world) {
 	successor := w.depose(w.you, w.among(1, 2, 2, 3))
-	if w.shielded = true; w.random.Happens(0.5) {
+	w.shielded = true
+	if w.random.Happens(0.5) {
 		w.write(successor)
 	}
 	w.replicate(successor, w.cast())
@@ -253,7 +254,8 @@ func compete(w *world) {
 	for range w.among(0, 1, 1, 2) {
 		id := w.anyone()
 		w.win(id, w.except())
-		if w.write(id); w.random.Happens(0.6) {
+		w.write(id)
+		if w.random.Happens(0.6) {
 			w.send(id, w.others(id)[0])
 		}
 	}

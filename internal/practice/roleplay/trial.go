@@ -52,7 +52,11 @@ func (t *trial) observe(e *sim.Event) {
 		t.camera.Observe(e)
 	}
 	f := e.Paxos
-	if f == nil || f.Slot != 1 || f.Kind != paxos.FactChosen && (f.Kind != paxos.FactAccept || !f.OK) {
+	if f == nil || f.Slot != 1 {
+		return
+	}
+	isAcceptance := f.Kind == paxos.FactAccept && f.OK
+	if f.Kind != paxos.FactChosen && !isAcceptance {
 		return
 	}
 	command, _ := kv.Decode(f.Entry.Data) // can't fail: every value is a client's write
@@ -98,8 +102,9 @@ func (t *trial) damage() *sim.Violation {
 		return nil
 	}
 	for _, v := range t.Violations() {
-		if v.Property == twoLeaders || v.Property == entryLost || v.Property == dataDiffers && len(v.Servers) == 2 ||
-			v.Property == logsDiffer && t.threatened == logsDiffer {
+		pairDisagrees := v.Property == dataDiffers && len(v.Servers) == 2
+		logsDifferAsThreatened := v.Property == logsDiffer && t.threatened == logsDiffer
+		if v.Property == twoLeaders || v.Property == entryLost || pairDisagrees || logsDifferAsThreatened {
 			return &v
 		}
 	}
@@ -190,7 +195,8 @@ func (t *trial) carries(m *sim.Message) bool {
 // between returns the newest or the oldest message on a link, or nil.
 func (t *trial) between(from, to raft.NodeID, oldest bool) (found *sim.Message) {
 	for _, m := range t.InFlight() {
-		if m.From == sim.Server(from) && m.To == sim.Server(to) && t.carries(m) && (found == nil || !oldest) {
+		isOnLink := m.From == sim.Server(from) && m.To == sim.Server(to)
+		if isOnLink && t.carries(m) && (found == nil || !oldest) {
 			found = m
 		}
 	}

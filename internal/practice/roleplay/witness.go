@@ -115,6 +115,8 @@ func (w *witness) play(ctx context.Context, withMistake bool) (run practice.Run,
 			return run, 0, fmt.Errorf("witness %s: %w", w.name, err)
 		}
 	}
-	run.Scenario, run.At, run.Claim = player.Scenario(), player.Cluster().Now(), Claim{w.broken, w.property}
+	run.Scenario = player.Scenario()
+	run.At = player.Cluster().Now()
+	run.Claim = Claim{w.broken, w.property}
 	return run, mistakeAt, meter.Err()
 }

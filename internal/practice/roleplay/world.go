@@ -97,14 +97,19 @@ func (w *world) timeout(id raft.NodeID) bool {
 	if w.isPaxos {
 		term = raft.Term(paxos.Ballot(term).Round())
 	}
-	if role == raft.Leader || term >= maxTerm || id == w.you && w.neverProposes || !w.Try(sim.Action{Do: sim.DoTimeout, Server: id}) {
+	if role == raft.Leader || term >= maxTerm || id == w.you && w.neverProposes {
+		return false
+	}
+	if !w.Try(sim.Action{Do: sim.DoTimeout, Server: id}) {
 		return false
 	}
 	if id == w.you {
 		w.changes++
 		if w.isPaxos {
 			state := w.state(w.Cluster)
-			w.ballots, w.own, w.inbox = append(slices.Clip(w.ballots), state.Promised), state.Accepted, nil
+			w.ballots = append(slices.Clip(w.ballots), state.Promised)
+			w.own = state.Accepted
+			w.inbox = nil
 		}
 	}
 	return true
@@ -264,9 +269,13 @@ func (w *world) paxosState(status *raft.Status) State {
 	var counted paxos.MessageKind
 	switch status.Role {
 	case raft.Candidate:
-		s.Role, s.Replies, counted = "preparing", []Reply{{w.you, w.own}}, paxos.Promise
+		s.Role = "preparing"
+		s.Replies = []Reply{{w.you, w.own}}
+		counted = paxos.Promise
 	case raft.Leader:
-		s.Role, s.Replies, counted = "proposing", []Reply{{Server: w.you}}, paxos.Accepted
+		s.Role = "proposing"
+		s.Replies = []Reply{{Server: w.you}}
+		counted = paxos.Accepted
 	}
 	for _, m := range w.inbox {
 		if m.Type == counted.String() && m.OK && m.Ballot == s.Promised && !s.heard(m.From) {

@@ -49,7 +49,9 @@ func parseExam(query url.Values) (e bank.Exam, err error) {
 		return e, err
 	}
 	e.NoPuzzles = puzzles == 0
-	e.Version, e.Length, e.Variants = int(version), int(length), int(variants)
+	e.Version = int(version)
+	e.Length = int(length)
+	e.Variants = int(variants)
 	if e.Ideas, err = parseIdeas(query["idea"]); len(e.Ideas) == 0 {
 		e.Ideas = practice.Ideas()
 	}

@@ -76,7 +76,9 @@ func (h *Handlers) replyWith(in request, e *practice.Exercise, turns []practice.
 	out.Guided, out.Introduction = out.Rung == help && e.ID == puzzle.FirstPuzzle, h.cardAt(bugLessons[out.Bug], p)
 	if turns[last].Mark != nil {
 		out.Fingerprint = fingerprintOf(e)
-		out.Template, out.Misconception, out.Card = templateOf(e), e.Misconception, h.cardFor(e.Idea, keyTurn(e).Situation, p)
+		out.Template = templateOf(e)
+		out.Misconception = e.Misconception
+		out.Card = h.cardFor(e.Idea, keyTurn(e).Situation, p)
 	}
 	return out
 }
@@ -201,7 +203,8 @@ func (in request) id() (practice.ID, error) {
 			return id, err
 		}
 		for try := range uint64(pickTries) {
-			if id, _ = bank.Pick(version, practice.Idea(in.Idea), in.Level, in.Seed+try); id.Kind != bank.NameIn(version, in.Avoid) {
+			id, _ = bank.Pick(version, practice.Idea(in.Idea), in.Level, in.Seed+try)
+			if id.Kind != bank.NameIn(version, in.Avoid) {
 				break
 			}
 		}

@@ -89,7 +89,9 @@ func (in request) orFirstPuzzle(id practice.ID) practice.ID {
 
 // postponesPuzzles reports whether the first puzzle, which is about elections, would stray from the idea that closes a lesson.
 func (in request) postponesPuzzles() bool {
-	return in.Ladder != nil && in.Ladder.First && in.Lesson != "" && in.Idea != "" && in.Idea != string(practice.Elections)
+	isFirstPuzzle := in.Ladder != nil && in.Ladder.First
+	isOtherIdea := in.Idea != "" && in.Idea != string(practice.Elections)
+	return isFirstPuzzle && in.Lesson != "" && isOtherIdea
 }
 
 // placeInCourse ranks the bugs for a beginner who practices only break-it: new ones first, in the order of the course.

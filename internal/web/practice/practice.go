@@ -163,7 +163,9 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (h *Handlers) drill(w http.ResponseWriter, r *http.Request, embed *ui.EmbedData) error {
-	name, p, query := chi.URLParam(r, "kind"), httpx.Printer(r), r.URL.Query()
+	name := chi.URLParam(r, "kind")
+	p := httpx.Printer(r)
+	query := r.URL.Query()
 	title := p.T("ui.practice.title")
 	if kind, err := bank.KindOf(practice.ID{Kind: name, Level: 1}); err == nil && name == kind.Family() {
 		title = kind.Title(p)

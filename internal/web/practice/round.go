@@ -128,8 +128,10 @@ func (in request) draw(m *mistake) (ids []practice.ID) {
 		for n, found := 0, 0; err == nil && n < maxGenerated*draws && found < draws; n++ {
 			id.Seed = seed()
 			idea := kind.AimOf(id).Idea
-			if (string(idea) == in.Idea || in.Idea == "" && in.knows(idea, m)) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
-				ids, found = append(ids, id), found+1
+			fitsIdea := string(idea) == in.Idea || in.Idea == "" && in.knows(idea, m)
+			if fitsIdea && (m.belief == "" || aimsAt(kind, id, m.belief)) {
+				ids = append(ids, id)
+				found++
 			}
 		}
 	}
@@ -211,7 +213,8 @@ func (in request) generate(ctx context.Context, id practice.ID, p *i18n.Printer)
 		alike := slices.DeleteFunc(e.Turns, func(t practice.Turn) bool { return decisionOf(t) != decisionOf(turn) })
 		turn = alike[id.Random("turn").Uint64()%uint64(len(alike))]
 	}
-	if e.Turns = []practice.Turn{turn}; !turn.Key {
+	e.Turns = []practice.Turn{turn}
+	if !turn.Key {
 		e.Misconception = ""
 	}
 	return e, nil

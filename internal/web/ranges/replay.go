@@ -34,7 +34,8 @@ func (h *Handlers) Record(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	recording, err := ranges.Record(r.Context(), run, from)
-	if release(); err != nil {
+	release()
+	if err != nil {
 		return classified(err)
 	}
 	return httpx.JSON(w, http.StatusOK, struct {
