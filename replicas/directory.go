@@ -156,7 +156,8 @@ func (d *Directory) Look(ctx context.Context, name string) error {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.see(e); e.Value == nil {
+	d.see(e)
+	if e.Value == nil {
 		return nil
 	}
 	if owner := d.owner(name); owner != "" && owner != d.self {
@@ -221,7 +222,8 @@ func (d *Directory) own(ctx context.Context, name string, take bool) (release fu
 				return nil, fmt.Errorf("%w: %w", ErrCutOff, err)
 			}
 			d.mu.Lock()
-			if d.see(e); e.Value == nil {
+			d.see(e)
+			if e.Value == nil {
 				delete(d.names, name)
 			}
 			d.mu.Unlock()
@@ -351,8 +353,10 @@ func (d *Directory) see(e Entry) {
 	if at == d.names[name] {
 		return
 	}
-	if d.names[name] = at; e.Value == nil {
+	if e.Value == nil {
 		delete(d.names, name) // the key is written next as one that does not exist
+	} else {
+		d.names[name] = at
 	}
 	if h := d.held[name]; h != nil && at.replica != d.self && e.Revision > h.revision {
 		d.lose(name)

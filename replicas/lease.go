@@ -172,7 +172,8 @@ func (d *Directory) seeLease(id string, e Entry) {
 		if other == d.self {
 			continue
 		}
-		if m.silent++; m.silent == silences {
+		m.silent++
+		if m.silent == silences {
 			d.log.Warn("a replica stopped renewing its lease; its clusters and classes will fail over", "replica", other)
 			d.change()
 		}
@@ -197,7 +198,9 @@ func (d *Directory) tidy() {
 	}
 	old := map[string]uint64{}
 	for name, at := range d.names {
-		if at.replica == d.self && d.held[name] == nil || slices.Contains(gone, at.replica) || first == d.self && d.replicas[at.replica] == nil {
+		isReleased := at.replica == d.self && d.held[name] == nil
+		hasUnknownOwner := first == d.self && d.replicas[at.replica] == nil
+		if isReleased || hasUnknownOwner || slices.Contains(gone, at.replica) {
 			old[names+name] = at.revision
 		}
 	}

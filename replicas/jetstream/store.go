@@ -120,12 +120,16 @@ func (s *store) Watch(ctx context.Context) (<-chan replicas.Entry, error) {
 				}
 				if news == nil {
 					ended = true
-				} else if seen = news.Revision(); !send(entryOf(news)) {
-					return
+				} else {
+					seen = news.Revision()
+					if !send(entryOf(news)) {
+						return
+					}
 				}
 			}
 			if ended && !separated && seen >= last {
-				if separated = true; !send(replicas.Entry{}) {
+				separated = true
+				if !send(replicas.Entry{}) {
 					return
 				}
 			}

@@ -168,13 +168,16 @@ func (c *conn) Read(p []byte) (int, error) {
 		c.changed.Wait()
 	}
 	n := copy(p, c.waiting[0])
-	if c.waiting[0] = c.waiting[0][n:]; len(c.waiting[0]) == 0 {
+	c.waiting[0] = c.waiting[0][n:]
+	if len(c.waiting[0]) == 0 {
 		c.waiting[0] = nil
-		if c.waiting = c.waiting[1:]; len(c.waiting) == 0 {
+		c.waiting = c.waiting[1:]
+		if len(c.waiting) == 0 {
 			c.waiting = nil
 		}
 	}
-	if c.taken += n; c.taken >= window/2 && !c.ended {
+	c.taken += n
+	if c.taken >= window/2 && !c.ended {
 		c.sendNow(kindRoom, binary.BigEndian.AppendUint32(nil, uint32(c.taken)))
 		c.taken = 0
 	}
@@ -284,7 +287,8 @@ func (d *deadline) passed() bool { return !d.at.IsZero() && !time.Now().Before(d
 
 func (d *deadline) set(t time.Time, wake func()) {
 	d.stop()
-	if d.at = t; t.IsZero() {
+	d.at = t
+	if t.IsZero() {
 		return
 	}
 	if d.timer == nil {

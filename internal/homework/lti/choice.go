@@ -89,7 +89,9 @@ func (t *Tool) applyChoice(ctx context.Context, l *Launch, id, chosen string) er
 		if stored.Course == "" {
 			*stored = c
 		}
-		stored.Settings, stored.Split, stored.Widened = c.Settings, true, c.Widened
+		stored.Settings = c.Settings
+		stored.Split = true
+		stored.Widened = c.Widened
 		if stored.Uses == nil {
 			stored.Uses = map[string]string{}
 		}
@@ -110,7 +112,8 @@ func (t *Tool) createChosen(ctx context.Context, l *Launch, act *activity, chose
 	next := link{Choice: chosen, Widened: c.Widened, class: class{Round: act.round(), Epoch: c.Epoch}}
 	elsewhere, duplicate := l.course() != c.Course, c.Uses[l.course()] != ""
 	// With the deadline of last semester's course, or of last week's activity, all work would be late.
-	if next.Copied = elsewhere || duplicate && settings.Due.Before(t.now()); next.Copied {
+	next.Copied = elsewhere || duplicate && settings.Due.Before(t.now())
+	if next.Copied {
 		settings.Due = time.Time{}
 	}
 	switch {
@@ -134,12 +137,15 @@ func (t *Tool) changeToChosen(ctx context.Context, act *activity, a *assignment.
 		} else if err == nil {
 			err = t.assignments.Change(ctx, a.ID, c.Settings)
 		}
-		if ignored = errors.Is(err, assignment.ErrGradingFixed); err != nil && !ignored {
+		ignored = errors.Is(err, assignment.ErrGradingFixed)
+		if err != nil && !ignored {
 			return err
 		}
 	}
 	_, err := t.changeLink(ctx, act, func(stored *link) {
-		stored.Choice, stored.Pending, stored.Ignored = chosen, pending, ignored
+		stored.Choice = chosen
+		stored.Pending = pending
+		stored.Ignored = ignored
 		stored.Copied = stored.Copied && (ignored || pending != "")
 	})
 	return err

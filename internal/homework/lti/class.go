@@ -97,7 +97,8 @@ func (t *Tool) loadActivity(ctx context.Context, id string) (*activity, error) {
 // main returns the class that a link names. A link that an earlier release wrote has only Key and Copied.
 func (l link) main() class {
 	c := l.class
-	if c.id = c.Key.ID(); l.Copied {
+	c.id = c.Key.ID()
+	if l.Copied {
 		c.Doubt = cmp.Or(c.Doubt, Copied)
 	}
 	return c
@@ -231,7 +232,10 @@ func (t *Tool) attach(ctx context.Context, act *activity, next link, settings as
 		return "", err
 	}
 	current, err := t.changeLink(ctx, act, func(stored *link) {
-		next.Platform, next.LineItem, next.ScoresOnly, next.Product = stored.Platform, stored.LineItem, stored.ScoresOnly, stored.Product
+		next.Platform = stored.Platform
+		next.LineItem = stored.LineItem
+		next.ScoresOnly = stored.ScoresOnly
+		next.Product = stored.Product
 		*stored = next
 	})
 	switch {

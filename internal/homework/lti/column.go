@@ -184,7 +184,9 @@ func (c *column) read(ctx context.Context, user string) (map[string]result, erro
 			err = refuse(Unreachable, "the result service didn't reply with a list")
 		}
 		// A platform that offers no result service may reply with anything. Asking anyway notices a new permission before the next launch.
-		if page == 0 && (c.scopesUnknown && isDenial(err) || err != nil && c.scoresOnly && refusalIn(err).retryAt.IsZero()) {
+		isDenied := c.scopesUnknown && isDenial(err)
+		isNotOffered := err != nil && c.scoresOnly && refusalIn(err).retryAt.IsZero()
+		if page == 0 && (isDenied || isNotOffered) {
 			err = fmt.Errorf("%w: %w", errUnreadable, err)
 		}
 		if err != nil {

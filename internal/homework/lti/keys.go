@@ -248,7 +248,8 @@ func (t *Tool) platformKeys(ctx context.Context, p *platform, maxAge time.Durati
 	var reply struct{ Keys []json.RawMessage }
 	// Other launches share the result, so it must not depend on this browser staying connected.
 	_, set.err = t.call(context.WithoutCancel(ctx), p, request{what: "keys URL", url: p.KeysURL}, &reply)
-	if set.tried = t.now(); set.err != nil {
+	set.tried = t.now()
+	if set.err != nil {
 		return nil, set.err
 	}
 	set.keys, set.fetched = nil, set.tried

@@ -163,7 +163,8 @@ func (t *Tool) resolve(ctx context.Context, l *Launch) (*activity, []openClass, 
 		if stored.Choice == "" && stored.Key == "" && len(act.classes) > 0 {
 			stored.Choice = chosen // the link was lost, and applying its choice again would undo later changes to the settings
 		}
-		if stored.Platform = l.platform.id(); l.lineItem() != "" {
+		stored.Platform = l.platform.id()
+		if l.lineItem() != "" {
 			stored.LineItem, stored.ScoresOnly = l.lineItem(), !slices.Contains(l.claims.Grades.Scopes, resultScope)
 			stored.Product = l.product()
 		}

@@ -155,7 +155,8 @@ func (t *Tool) platforms(ctx context.Context, match func(*platform) bool) (found
 		p := &platform{e.Registration, e.Origins()}
 		if e.Invitation != "" {
 			stored, err := load[invitation](ctx, t.records, invitationKey(e.Invitation))
-			if unreadable = cmp.Or(unreadable, err); err != nil || stored.Registration == nil {
+			unreadable = cmp.Or(unreadable, err)
+			if err != nil || stored.Registration == nil {
 				continue
 			}
 			p.Registration = *stored.Registration

@@ -57,7 +57,11 @@ func probeFor(grade int) (given, maximum float64) {
 // isCleared reports whether a cell in Canvas has lost its score. That is all that the tool sees of an excusal, which any score would
 // end (AbstractAssignment#save_grade_to_submission). Only a score creates a result, so an empty result counts without a delivery.
 func (c *column) isCleared(d delivery, r result) bool {
-	return c.product == canvas && r.Score == nil && (r.User != "" || d.Sent != nil && d.Sent.LineItem == digest(c.lineItem))
+	if c.product != canvas || r.Score != nil {
+		return false
+	}
+	wasDelivered := d.Sent != nil && d.Sent.LineItem == digest(c.lineItem)
+	return r.User != "" || wasDelivered
 }
 
 // isRescaled reports whether Moodle still has the delivery's score, but now reports another percentage for it. That number can be
@@ -67,7 +71,8 @@ func (c *column) isRescaled(d delivery, r result) bool {
 	shown, has := r.percent()
 	text, _ := r.Graded.(string)
 	graded, err := time.Parse(time.RFC3339, text)
-	if c.product != moodle || !has || d.Sent == nil || err != nil || graded.Unix() != d.sentStamp().Unix() {
+	hasOurTimestamp := d.Sent != nil && err == nil && graded.Unix() == d.sentStamp().Unix()
+	if c.product != moodle || !has || !hasOurTimestamp {
 		return false
 	}
 	return !same(shown, *cmp.Or(d.Echo, new(float64(d.Sent.Grade))))
@@ -76,5 +81,7 @@ func (c *column) isRescaled(d delivery, r result) bool {
 // mayBeStuck reports whether the gradebook may have kept an earlier score than the last one. One release sent every score with
 // prioritize_non_tool_grade. It is the only one that wrote Worked without Replaces.
 func (c *column) mayBeStuck(d delivery) bool {
-	return (c.product == canvas || c.product == unknownProduct) && !d.Replaces && !d.Worked.IsZero() && (d.Sent != nil || d.Tried > 0)
+	mayBeCanvas := c.product == canvas || c.product == unknownProduct
+	mayHaveArrived := d.Sent != nil || d.Tried > 0
+	return mayBeCanvas && mayHaveArrived && !d.Replaces && !d.Worked.IsZero()
 }

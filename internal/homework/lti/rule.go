@@ -95,9 +95,12 @@ func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grad
 		hold = c.compare(d, grade, shown, has)
 	}
 	if lower := float64(grade) < hold.Over-tolerance; lower || hold.Unsure {
-		hold.Grade, hold.Unsure, hold.Cause = grade, !lower, cmp.Or(c.doubt(d), hold.Cause)
+		hold.Grade = grade
+		hold.Unsure = !lower
+		hold.Cause = cmp.Or(c.doubt(d), hold.Cause)
 		// New work on a restored record hides its age, but not an earlier hold.
-		if !hold.Cause.IsManual() && (e.Restored || e.Active.Before(d.Worked) || d.Held != nil && d.Held.Cause == Restored) {
+		wasHeldAsRestored := d.Held != nil && d.Held.Cause == Restored
+		if !hold.Cause.IsManual() && (e.Restored || e.Active.Before(d.Worked) || wasHeldAsRestored) {
 			hold.Cause = Restored
 		}
 		return &hold, false, nil
@@ -189,7 +192,11 @@ func (c *column) doubt(d delivery) Cause {
 func (t *Tool) isConfirmed(key string, h Hold) bool {
 	stored, _ := t.confirmed.Load(key)
 	c, ok := stored.(Confirmation)
-	return ok && c.Grade == h.Grade && (same(h.Over, c.Over) || h.Over < c.Over && !h.Unsure && h.Cause != Typed)
+	if !ok || c.Grade != h.Grade {
+		return false
+	}
+	replacesLess := h.Over < c.Over && !h.Unsure && h.Cause != Typed
+	return same(h.Over, c.Over) || replacesLess
 }
 
 // Confirm sends held grades soon. It ignores those of anyone who isn't a student of the assignment.
@@ -244,7 +251,10 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 	if ctx.Err() != nil {
 		return d, ctx.Err()
 	}
-	d.Problem, d.Refused, d.Throttled, d.SentStamp = "", false, false, d.sentStamp()
+	d.SentStamp = d.sentStamp()
+	d.Problem = ""
+	d.Refused = false
+	d.Throttled = false
 	send := false
 	switch confirmed := hold != nil && t.isConfirmed(r.Key, *hold); {
 	case failure != nil && !confirmed:
@@ -259,8 +269,13 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 		if earliest := d.Stamp.Add(minGap); stamp.Before(earliest) {
 			stamp = earliest
 		}
-		d.Stamp, d.Next, d.Epoch, d.Worked = stamp, t.now().Add(firstRetry), to.epoch, e.Active
-		d.Attempts, d.Tried, d.Held = d.Attempts+1, max(d.Tried, s.Grade), nil
+		d.Stamp = stamp
+		d.Next = t.now().Add(firstRetry)
+		d.Epoch = to.epoch
+		d.Worked = e.Active
+		d.Attempts++
+		d.Tried = max(d.Tried, s.Grade)
+		d.Held = nil
 	}
 	value, err := encode(d)
 	if err == nil && string(value) != string(r.Value) {
@@ -285,10 +300,16 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 		case failure == nil && probe:
 			current.Probed, current.Next = true, time.Time{}
 		case failure == nil:
-			current.Replaces, current.Probed, current.Echo = true, false, echo
-			current.Sent, current.Attempts, current.Tried, current.Next = &s, 0, 0, t.now().Add(minGap)
+			current.Replaces = true
+			current.Probed = false
+			current.Echo = echo
+			current.Sent = &s
+			current.Attempts = 0
+			current.Tried = 0
+			current.Next = t.now().Add(minGap)
 		default:
-			if current.fail(failure, t.now()); current.Refused {
+			current.fail(failure, t.now())
+			if current.Refused {
 				current.Tried = stored.Tried // this score certainly hasn't arrived
 			}
 		}
@@ -311,7 +332,8 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 func (d *delivery) fail(err error, now time.Time) {
 	d.Problem, d.Refused = err.Error(), isDenial(err)
 	d.Next = refusalIn(err).retryAt
-	if d.Throttled = !d.Next.IsZero(); !d.Throttled {
+	d.Throttled = !d.Next.IsZero()
+	if !d.Throttled {
 		d.Next = now.Add(min(firstRetry<<min(max(d.Attempts, 1)-1, 10), lastRetry))
 	}
 }

@@ -244,7 +244,9 @@ func (s *Sender) send(ctx context.Context, assignmentID string, ids []learner.ID
 		if state == Delivered {
 			t.confirmed.Delete(d.record.Key)
 		}
-		wanted := state == Waiting || state == Held && (try >= missing || d.Problem != "") || state == Delivered && try == allAgain
+		retriesHeld := state == Held && (try >= missing || d.Problem != "")
+		resends := state == Delivered && try == allAgain
+		wanted := state == Waiting || retriesHeld || resends
 		mayHurry := try >= missing && d.Problem != "" && !d.Throttled || state == Delivered
 		switch {
 		case !known:

@@ -44,7 +44,9 @@ type Setup struct {
 func (t *Tool) startSetup(ctx context.Context, l *Launch, s Setup) (Destination, error) {
 	s.Platform, s.Course = l.platform.id(), l.course()
 	if settings := l.claims.DeepLink; s.Link == "" {
-		s.Deployment, s.ReturnURL, s.Data = l.claims.Deployment, settings.ReturnURL, settings.Data
+		s.Deployment = l.claims.Deployment
+		s.ReturnURL = settings.ReturnURL
+		s.Data = settings.Data
 		s.Ungraded = settings.LineItem != nil && !*settings.LineItem
 	}
 	ticket, err := t.seal(ctx, setupPurpose, setupLifetime, s)
@@ -98,7 +100,10 @@ func (t *Tool) DeepLink(ctx context.Context, s Setup, settings assignment.Settin
 	}
 	id := digest(rand.Text())
 	_, err = update(ctx, t.records, choiceKey(id), t.activityExpiry(), func(c *choice) error {
-		c.Settings, c.Course, c.Epoch, c.Split = settings, s.Course, epoch, true
+		c.Settings = settings
+		c.Course = s.Course
+		c.Epoch = epoch
+		c.Split = true
 		return nil
 	})
 	if err != nil {

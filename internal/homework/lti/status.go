@@ -115,7 +115,8 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 		case d.Next.After(read.started.Add(minGap)): // the score arrived after the survey had started
 			status.Reading = true
 		default:
-			if m.State = Differs; has {
+			m.State = Differs
+			if has {
 				m.Shown = &percent
 			}
 		}

@@ -80,7 +80,9 @@ func (t *Tool) findStudent(ctx context.Context, assignmentID string, l *Launch) 
 	name, identifier := l.person()
 	likely := []learner.ID{}
 	for _, s := range a.Students {
-		if s.Name == name || identifier != "" && s.Identifier == identifier || s.Name == unnamed || !s.Renamed.IsZero() {
+		matches := s.Name == name || identifier != "" && s.Identifier == identifier
+		mayHaveOtherName := s.Name == unnamed || !s.Renamed.IsZero()
+		if matches || mayHaveOtherName {
 			likely = append(likely, s.Learner)
 		}
 	}
@@ -114,7 +116,8 @@ func (t *Tool) unite(ctx context.Context, a *assignment.Assignment, own func(lea
 		if err != nil {
 			return nil, "", err
 		}
-		if entries = append(entries, s); oldest == nil || cmp.Or(work.Created.Compare(oldest.Created), cmp.Compare(work.ID, oldest.ID)) < 0 {
+		entries = append(entries, s)
+		if oldest == nil || cmp.Or(work.Created.Compare(oldest.Created), cmp.Compare(work.ID, oldest.ID)) < 0 {
 			oldest = work
 		}
 	}

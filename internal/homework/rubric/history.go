@@ -43,7 +43,10 @@ var history = sync.OnceValue(func() (all []edition) {
 func Earlier(lesson, edition string) (found []Rubric) {
 	for _, e := range history() {
 		for _, r := range append([]Rubric{e.Rubric}, e.Split()...) {
-			if r.Lesson == lesson && (edition == "" && e.Commit != "" || edition != "" && edition == r.Edition()) {
+			if r.Lesson != lesson {
+				continue
+			}
+			if edition == "" && e.Commit != "" || edition != "" && edition == r.Edition() {
 				found = append(found, r)
 				break
 			}

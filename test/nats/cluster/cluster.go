@@ -100,7 +100,8 @@ func (c *Cluster) ready() {
 			if s == nil {
 				continue
 			}
-			if running++; !s.JetStreamIsCurrent() {
+			running++
+			if !s.JetStreamIsCurrent() {
 				return false
 			}
 			if s.JetStreamIsLeader() {

@@ -18,5 +18,7 @@ var maxElectionTimeout time.Duration
 var hbInterval time.Duration
 
 func init() {
-	minElectionTimeout, maxElectionTimeout, hbInterval = 2*time.Second, 3*time.Second, 200*time.Millisecond
+	minElectionTimeout = 2 * time.Second
+	maxElectionTimeout = 3 * time.Second
+	hbInterval = 200 * time.Millisecond
 }
