@@ -118,7 +118,8 @@ func (w *Write) store(server raft.NodeID, entries []raft.Entry, created bool) {
 
 func (w *Write) remove(server raft.NodeID, from, to raft.Index) (found bool) {
 	gone := func(c entryCopy) bool { return c.server == server && c.index >= from && c.index <= to }
-	if found = slices.ContainsFunc(w.copies, gone); found {
+	found = slices.ContainsFunc(w.copies, gone)
+	if found {
 		w.copies = slices.DeleteFunc(slices.Clone(w.copies), gone)
 	}
 	return found
@@ -137,7 +138,9 @@ func (w *Write) commit(c entryCopy) {
 	if w.Index != 0 {
 		return
 	}
-	w.Fate, w.Index, w.Late = Committed, c.index, w.GaveUp
+	w.Fate = Committed
+	w.Index = c.index
+	w.Late = w.GaveUp
 	for i, attempt := range w.attempts {
 		// In Multi-Paxos, a later leader proposes the same entry again with its own ballot.
 		if i > 0 && attempt.index == c.index && attempt.term <= c.term {

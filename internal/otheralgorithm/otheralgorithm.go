@@ -14,9 +14,18 @@ var onMessages = []string{sim.DoDeliver, sim.DoDrop, sim.DoDuplicate, sim.DoDela
 // Config returns the configuration of the other run. There is none if the run starts with logs on its disks.
 func Config(cfg sim.Config) (other sim.Config, ok bool) {
 	other = sim.DefaultConfig()
-	other.Engine, other.Seed, other.Servers = max(cfg.Engine, 1), cfg.Seed, cfg.Servers
-	other.ElectionTimeout, other.Heartbeat, other.Network, other.DiskWrite, other.Sessions = cfg.ElectionTimeout, cfg.Heartbeat, cfg.Network, cfg.DiskWrite, cfg.Sessions
-	other.GroupCommit, other.GroupLimit, other.ClientTimeout, other.WaitForDisk = cfg.GroupCommit, cfg.GroupLimit, cfg.ClientTimeout, cfg.WaitForDisk
+	other.Engine = max(cfg.Engine, 1)
+	other.Seed = cfg.Seed
+	other.Servers = cfg.Servers
+	other.ElectionTimeout = cfg.ElectionTimeout
+	other.Heartbeat = cfg.Heartbeat
+	other.Network = cfg.Network
+	other.DiskWrite = cfg.DiskWrite
+	other.Sessions = cfg.Sessions
+	other.GroupCommit = cfg.GroupCommit
+	other.GroupLimit = cfg.GroupLimit
+	other.ClientTimeout = cfg.ClientTimeout
+	other.WaitForDisk = cfg.WaitForDisk
 	if cfg.Algorithm == sim.Raft {
 		other.Algorithm = sim.MultiPaxos
 	}

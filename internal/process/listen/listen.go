@@ -79,8 +79,10 @@ func nextPort(addr string) string {
 	if err != nil {
 		return addr
 	}
-	if number++; number > math.MaxUint16 {
-		number -= 2
+	if number < math.MaxUint16 {
+		number++
+	} else {
+		number--
 	}
 	return net.JoinHostPort(host, strconv.Itoa(number))
 }

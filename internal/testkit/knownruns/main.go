@@ -48,7 +48,9 @@ func steps(lang string) (all []step) {
 		playable := func() ui.LessonData {
 			return must(ui.PlayableListedLesson(l, lesson.ListingsOf(lessons), i18n.For(lang), ""))
 		}
-		page, graded, withheld := playable(), playable(), map[string]ui.GradedStep{}
+		page := playable()
+		graded := playable()
+		withheld := map[string]ui.GradedStep{}
 		for _, s := range l.Steps {
 			if l.IsQuiz(s) {
 				withheld[s.ID] = ui.GradedStep{Question: &ui.GradedQuestion{}, Solution: ui.SolutionOnRequest}

@@ -114,7 +114,10 @@ func (p *Platform) Enter(activity, user string, percent float64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	e := p.entries[cell{activity, user}]
-	if e.Percent, e.Present, e.Typed = percent, true, true; e.result != nil {
+	e.Percent = percent
+	e.Present = true
+	e.Typed = true
+	if e.result != nil {
 		e.result = &result{score: percent * p.Points / 100, maximum: e.result.maximum}
 	}
 	e.graded, e.points = p.Now(), p.Points
@@ -129,7 +132,9 @@ func (p *Platform) Excuse(activity, user string) {
 	if e.result != nil && e.Present { // the result follows only a change of the score
 		e.result = &result{maximum: e.result.maximum, empty: true}
 	}
-	e.Percent, e.Present, e.Typed = 0, false, true
+	e.Percent = 0
+	e.Present = false
+	e.Typed = true
 	p.entries[cell{activity, user}] = e
 }
 
@@ -211,8 +216,12 @@ func (p *Platform) accept(key cell, s Score) int {
 	} else if p.Locked {
 		return http.StatusInternalServerError
 	}
-	if e.points = p.Points; !keep {
-		e.Percent, e.Present, e.Typed, e.graded = max(s.Percent()-p.LatePenalty, 0), true, false, s.Timestamp
+	e.points = p.Points
+	if !keep {
+		e.Percent = max(s.Percent()-p.LatePenalty, 0)
+		e.Present = true
+		e.Typed = false
+		e.graded = s.Timestamp
 		if p.PassFail && *s.Given > 0 {
 			e.Percent = 100
 		}
@@ -251,7 +260,9 @@ func (p *Platform) results(w http.ResponseWriter, r *http.Request) {
 	}
 	limit, _ := strconv.Atoi(query.Get("limit")) // 0 if there is none
 	from, _ := strconv.Atoi(query.Get("from"))
-	wanted, size, link := query.Get("user_id"), 2, `<%s>; rel="first",<%[1]s&limit=%d&from=%d>; rel="next"`
+	wanted := query.Get("user_id")
+	size := 2
+	link := `<%s>; rel="first",<%[1]s&limit=%d&from=%d>; rel="next"`
 	switch p.Product {
 	case Canvas:
 		wanted, size = query.Get("userId"), min(cmp.Or(limit, 10), 100)
@@ -265,7 +276,8 @@ func (p *Platform) results(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	slices.Sort(users)
-	if users = users[min(from, len(users)):]; len(users) > size {
+	users = users[min(from, len(users)):]
+	if len(users) > size {
 		w.Header().Set("Link", fmt.Sprintf(link, p.URL+r.URL.Path+"?type=1", size, from+size))
 		users = users[:size]
 	}

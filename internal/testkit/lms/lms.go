@@ -204,9 +204,11 @@ func (p *Platform) Read(signed, audience string, claims any) error {
 func (p *Platform) token(r *http.Request) (int, any) {
 	var claims jwt.Claims
 	err := p.Read(r.PostFormValue("client_assertion"), p.URL+"/token", &claims)
-	if err != nil || claims.Subject != ClientID || claims.ID == "" || p.used[claims.ID] ||
-		r.PostFormValue("grant_type") != "client_credentials" ||
-		r.PostFormValue("client_assertion_type") != "urn:ietf:params:oauth:client-assertion-type:jwt-bearer" {
+	isAuthentic := err == nil && claims.Subject == ClientID
+	isFresh := claims.ID != "" && !p.used[claims.ID]
+	isKnownGrant := r.PostFormValue("grant_type") == "client_credentials" &&
+		r.PostFormValue("client_assertion_type") == "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
+	if !isAuthentic || !isFresh || !isKnownGrant {
 		return http.StatusBadRequest, Claims{"error": "invalid_request"}
 	}
 	scope := r.PostFormValue("scope")
@@ -284,8 +286,10 @@ func (p *Platform) Chosen(t testing.TB, signed string) Claims {
 	if err := p.Read(signed, p.URL, &reply); err != nil {
 		t.Fatal("the deep linking response isn't authentic:", err)
 	}
-	if reply.Nonce == "" || reply.Type != "LtiDeepLinkingResponse" || reply.Version != "1.3.0" || reply.Deployment != Deployment ||
-		reply.Data != "opaque data" || len(reply.Items) != 1 || reply.Items[0].Type != "ltiResourceLink" || reply.Items[0].LineItem.Maximum <= 0 {
+	isResponse := reply.Nonce != "" && reply.Type == "LtiDeepLinkingResponse" && reply.Version == "1.3.0"
+	matchesRequest := reply.Deployment == Deployment && reply.Data == "opaque data"
+	hasGradedLink := len(reply.Items) == 1 && reply.Items[0].Type == "ltiResourceLink" && reply.Items[0].LineItem.Maximum > 0
+	if !isResponse || !matchesRequest || !hasGradedLink {
 		t.Fatalf("invalid deep linking response: %+v", reply)
 	}
 	return reply.Items[0].Custom

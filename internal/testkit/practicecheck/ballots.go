@@ -32,7 +32,9 @@ func checkBallots(e *exercise) error {
 	if err := json.Unmarshal(e.Answer, &answer); err != nil {
 		return err
 	}
-	chosen, propose, highest := "none", e.Proposer.Wants, 0
+	chosen := "none"
+	propose := e.Proposer.Wants
+	highest := 0
 	accepts := map[proposal]int{}
 	for i, a := range e.Acceptors {
 		promised := slices.Contains(e.Proposer.Promises, serverName(i))
@@ -40,7 +42,8 @@ func checkBallots(e *exercise) error {
 			return fmt.Errorf("%s's promise doesn't match the proposer's list", serverName(i))
 		}
 		for _, p := range a.Accepted {
-			if accepts[p]++; 2*accepts[p] > len(e.Acceptors) {
+			accepts[p]++
+			if 2*accepts[p] > len(e.Acceptors) {
 				chosen = p.Value
 			}
 			if promised && ballotNumber(p.Ballot) > highest {

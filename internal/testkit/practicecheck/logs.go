@@ -115,8 +115,10 @@ func futureLeaders(logs [][]int) [][]int {
 	var stack []state
 	seen := map[state]bool{}
 	visit := func(s state) {
-		if slices.Sort(s.logs[:len(logs)]); !seen[s] { // servers are interchangeable
-			seen[s], stack = true, append(stack, s)
+		slices.Sort(s.logs[:len(logs)]) // servers are interchangeable
+		if !seen[s] {
+			seen[s] = true
+			stack = append(stack, s)
 		}
 	}
 	start := state{leader: number(nil)}

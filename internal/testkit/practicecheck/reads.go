@@ -98,11 +98,15 @@ func ReadOrder(line []byte, order []int, value string) error {
 		return err
 	}
 	var variables [2]string
-	x, now, copies := e.Initial, 0, map[int]int{}
+	x := e.Initial
+	now := 0
+	copies := map[int]int{}
 	for _, i := range order {
 		r := e.Requests[i]
-		if now = max(now, r.Start); copies[i] > 0 {
-			if now = max(now, r.Retry); r.Retry == 0 || e.DetectsDuplicates || copies[i] > 1 {
+		now = max(now, r.Start)
+		if copies[i] > 0 {
+			now = max(now, r.Retry)
+			if r.Retry == 0 || e.DetectsDuplicates || copies[i] > 1 {
 				return fmt.Errorf("request %d takes effect too often in %v", i, order)
 			}
 		}
@@ -111,7 +115,8 @@ func ReadOrder(line []byte, order []int, value string) error {
 				return fmt.Errorf("request %d comes after its reply in %v", j, order)
 			}
 		}
-		switch copies[i]++; {
+		copies[i]++
+		switch {
 		case r.Op == "put":
 			x = r.Value
 		case r.Op == "append":

@@ -105,15 +105,27 @@ func (w *witness) record(e *sim.Event, leaders map[int]int) {
 	case e.Kind == sim.VoteDecided && e.Fact.Peer != e.Server:
 		f.what = "answered"
 	case e.Kind == sim.Appended && e.Fact.Reason == raft.ReasonLeader:
-		f.what, f.term, f.index = "created", int(e.Fact.Entries[0].Term), int(e.Fact.Entries[0].Index)
+		f.what = "created"
+		f.term = int(e.Fact.Entries[0].Term)
+		f.index = int(e.Fact.Entries[0].Index)
 	case e.Kind == sim.Committed && e.Fact.Reason == raft.ReasonCounted:
-		f.what, f.term, f.index = "committed", int(e.Fact.Term), int(e.Fact.Index)
+		f.what = "committed"
+		f.term = int(e.Fact.Term)
+		f.index = int(e.Fact.Index)
 	case e.Kind == sim.Accepted && e.Paxos.OK:
-		f.what, f.term, f.index, f.value = "accepted", int(e.Paxos.Ballot), int(e.Paxos.Slot), valueIn(e.Paxos.Entry.Data)
+		f.what = "accepted"
+		f.term = int(e.Paxos.Ballot)
+		f.index = int(e.Paxos.Slot)
+		f.value = valueIn(e.Paxos.Entry.Data)
 	case e.Kind == sim.Chosen:
-		f.what, f.term, f.index, f.value = "chosen", int(e.Paxos.Ballot), int(e.Paxos.Slot), valueIn(e.Paxos.Entry.Data)
+		f.what = "chosen"
+		f.term = int(e.Paxos.Ballot)
+		f.index = int(e.Paxos.Slot)
+		f.value = valueIn(e.Paxos.Entry.Data)
 	case e.Kind == sim.Delivered && e.Message.Type.String() == "Chosen" && len(e.Message.Paxos.Entries) == 0:
-		f.what, f.server, f.index = "told", int(e.Message.Paxos.To), int(e.Message.Paxos.Slot)
+		f.what = "told"
+		f.server = int(e.Message.Paxos.To)
+		f.index = int(e.Message.Paxos.Slot)
 	}
 	if f.what == "" {
 		return

@@ -33,7 +33,8 @@ func (l Library) Problems() lesson.Problems { return nil }
 // Set adds or replaces a quiz. Without steps, it removes the quiz.
 func (l Library) Set(t testing.TB, name string, steps ...string) {
 	t.Helper()
-	if delete(l, name); len(steps) == 0 {
+	delete(l, name)
+	if len(steps) == 0 {
 		return
 	}
 	yaml, text := "version: 2\nsteps:\n", "# Quiz\n\nSome questions.\n"

@@ -103,7 +103,9 @@ func (t *Turn) termAt(index int) int {
 
 // disk judges what is saved before a positive reply, or kept across a crash.
 func (t *Turn) disk(a *answer) Verdict {
-	s, m, crash := &t.State, &t.Message, t.Ask == "restart"
+	s := &t.State
+	m := &t.Message
+	crash := t.Ask == "restart"
 	needed := map[string]bool{
 		"currentTerm": crash || m.Term > s.CurrentTerm,
 		"votedFor":    crash || m.Type == "RequestVote" && (m.Term > s.CurrentTerm || s.VotedFor != m.From),

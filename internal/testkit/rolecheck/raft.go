@@ -20,11 +20,12 @@ func (t *Turn) vote(a *answer) Verdict {
 func (t *Turn) role(a *answer) Verdict {
 	s, m := &t.State, &t.Message
 	isVote := m.Type == "RequestVoteReply" && m.OK
+	isNewVote := isVote && m.Term == s.CurrentTerm && !slices.Contains(s.Votes, m.From)
 	want := s.Role
 	switch {
 	case m.Term > s.CurrentTerm, m.Term == s.CurrentTerm && m.Type == "AppendEntries":
 		want = "follower"
-	case s.Role == "candidate" && isVote && m.Term == s.CurrentTerm && !slices.Contains(s.Votes, m.From) && t.isMajority(len(s.Votes)+1):
+	case s.Role == "candidate" && isNewVote && t.isMajority(len(s.Votes)+1):
 		want = "leader"
 	}
 	switch {

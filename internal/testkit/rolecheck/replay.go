@@ -23,8 +23,9 @@ func Replay(scenario []byte) (Finding, error) {
 	}
 	off := slices.IndexFunc(run.Actions, func(a sim.Action) bool { return a.Do == "break" })
 	on := slices.IndexFunc(run.Actions, func(a sim.Action) bool { return a.Do == "mend" })
-	if off < 0 || on < off || run.Actions[on].At != run.Actions[off+1].At || len(run.Breaks().Names())+len(run.BreaksPaxos().Names()) != 1 ||
-		slices.ContainsFunc(run.Actions[on:], func(a sim.Action) bool { return a.Do == "break" }) {
+	lastsOneStep := off >= 0 && on >= off && run.Actions[on].At == run.Actions[off+1].At
+	brokenRules := len(run.Breaks().Names()) + len(run.BreaksPaxos().Names())
+	if !lastsOneStep || brokenRules != 1 || slices.ContainsFunc(run.Actions[on:], func(a sim.Action) bool { return a.Do == "break" }) {
 		return Finding{}, errors.New("the run must turn off one rule for one step")
 	}
 
@@ -44,7 +45,8 @@ func Replay(scenario []byte) (Finding, error) {
 			w.inspect(c)
 		}
 	}
-	if c.RunUntil(run.Until); c.Hash() != run.Hash {
+	c.RunUntil(run.Until)
+	if c.Hash() != run.Hash {
 		return Finding{}, errors.New("the run doesn't replay to its hash")
 	}
 	return Finding{run.Actions[off].Rule, w.damage}, nil

@@ -44,7 +44,8 @@ func (s stemmer) stem(lower string) string {
 	stem, ok := s[lower]
 	if !ok {
 		// Snowball keeps the e of "vote" but not that of "prevote", which must equal the phrase "pre-vote".
-		if stem = english.Stem(lower, true); len(stem) > len("use") {
+		stem = english.Stem(lower, true)
+		if len(stem) > len("use") {
 			stem = strings.TrimSuffix(stem, "e")
 		}
 		s[lower] = stem
@@ -76,7 +77,8 @@ func (s stemmer) tokens(text string) (all []token) {
 			if !isStop {
 				all = append(all, token{s.stem(lower), start, next, word})
 			}
-			if previous.term != "" && (gap == "-" || gap == " " && !english.IsStopWord(previous.term) && (!isStop || particles[lower])) {
+			formsPhrase := gap == " " && !english.IsStopWord(previous.term) && (!isStop || particles[lower])
+			if previous.term != "" && (gap == "-" || formsPhrase) {
 				all = append(all, token{previous.term + s.stem(lower), previous.start, next, phrase})
 			}
 			previous = token{term: lower, start: start, end: next}

@@ -34,7 +34,8 @@ func Syntax(raw []byte) *Error {
 	}
 	line, _, _ := bytes.Cut(raw[at:], []byte("\n"))
 	where := "at the end of the line"
-	if line = bytes.TrimRight(line, whitespace); len(line) > 0 {
+	line = bytes.TrimRight(line, whitespace)
+	if len(line) > 0 {
 		where = fmt.Sprintf("at %#.20q", line)
 	}
 	return &Error{at, fmt.Sprintf("invalid JSON %s: %s", where, advice(raw, at, syntax.Error()))}
@@ -55,7 +56,7 @@ func advice(raw []byte, at int, message string) string {
 		return "comments are not allowed"
 	case c == '\'':
 		return "use double quotes instead of single quotes"
-	case state("numeric literal"), at > 0 && isDigit(raw[at-1]) && (isDigit(c) || c >= 'a' && c <= 'z'):
+	case state("numeric literal"), at > 0 && isDigit(raw[at-1]) && (isDigit(c) || isLowercase(c)):
 		return "write a plain number such as 1500 or 0.5, without a unit or leading zeros"
 	case state("object key string"):
 		return "expected a field name in double quotes"
@@ -70,3 +71,5 @@ func advice(raw []byte, at int, message string) string {
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+func isLowercase(c byte) bool { return c >= 'a' && c <= 'z' }

@@ -60,7 +60,9 @@ func (c *Cache[K, V]) Close(key K, limit int, measure func() (bytes int, needed 
 	e := c.use(key, *new(V))
 	bytes, needed := measure()
 	c.bytes += bytes - e.bytes
-	e.bytes, e.users, e.needed = bytes, e.users-1, time.Now().Add(needed)
+	e.bytes = bytes
+	e.users--
+	e.needed = time.Now().Add(needed)
 	c.shrink(limit)
 }
 
@@ -86,7 +88,8 @@ func (c *Cache[K, V]) use(key K, value V) *entry[K, V] {
 func (c *Cache[K, V]) shrink(limit int) {
 	for at, now := c.order.Back(), time.Now(); at != nil && c.bytes > limit; {
 		e := at.Value.(*entry[K, V])
-		if at = at.Prev(); e.users == 0 && !now.Before(e.needed) {
+		at = at.Prev()
+		if e.users == 0 && !now.Before(e.needed) {
 			c.order.Remove(c.entries[e.key])
 			delete(c.entries, e.key)
 			c.bytes -= e.bytes

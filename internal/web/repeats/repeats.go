@@ -147,7 +147,9 @@ func (q *query) load(ctx context.Context, s *session.Session) (run sim.Scenario,
 	if continues && digest != q.digest {
 		return run, errRunChanged
 	}
-	q.at, q.actions, q.digest = run.Until, len(run.Actions), digest
+	q.at = run.Until
+	q.actions = len(run.Actions)
+	q.digest = digest
 	return run, nil
 }
 
@@ -192,7 +194,8 @@ func (h *Handlers) simulate(ctx context.Context, run sim.Scenario, q query, p *i
 	if total < repeat.DefaultRuns {
 		part.Notes = append(part.Notes, p.T("repeat.note.fewer", i18n.A("runs", total)))
 	}
-	if q.done += tally.Runs; q.done < total {
+	q.done += tally.Runs
+	if q.done < total {
 		part.Next = q.url(p.Lang())
 	}
 	return part, part.AddLinks(budget.With(ctx, partWork), p, baseURL)
