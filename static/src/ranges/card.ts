@@ -11,6 +11,7 @@ import { cardMoves } from "./moves";
 import { type Player, same } from "./player";
 import { type Outcome, outcomeOf, outcomes, type Prediction } from "./prediction";
 
+/** Chooses the color of a line's dot by its message key. */
 const looks: Readonly<Record<string, RegExp>> = {
   fault: /^(crash|cut|stopped|noRepair|guessed|blocked|late)/,
   recovery: /^(restart|heal|add|repair)/,
@@ -23,7 +24,7 @@ export class Card {
   readonly #tour: readonly Step[];
   readonly #words: Translator;
   /** The step of the tour that was shown last, or -1. */
-  #reached: number;
+  #lastStep: number;
   /** The crash that waits for the visitor's prediction. Another run or time withdraws the question. */
   #question: { readonly tape: Player["tape"]; readonly now: number; readonly crash: () => Promise<void> } | undefined;
   #prediction: Prediction | undefined;
@@ -34,7 +35,7 @@ export class Card {
     this.#words = words;
     // After a reload, the run itself shows where the reader left the tour.
     const { run } = player.tape;
-    this.#reached = tour
+    this.#lastStep = tour
       .map((step) => same(step.run, { ...run, actions: run.actions.slice(0, step.run.actions.length) }))
       .lastIndexOf(true);
   }
@@ -47,26 +48,47 @@ export class Card {
     const { t } = this.#words;
     const { moment, tape } = this.#player;
     const step = this.#tour.findIndex(({ run }) => same(run, tape.run));
-    if (step >= 0) this.#reached = step;
-    const resume = {
-      label: t(this.#reached < 0 ? "ranges.tour.start" : "ranges.resumeTour"),
-      press: () => this.#open(Math.max(this.#reached, 0)),
-    };
-    const moves = this.isAsking ? this.#answers() : this.#moves(step, setUp);
-    const links = html`<a class="press plain ring-link" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[moment.card.focus] })}</a>
-      ${step < 0 ? button(resume, "plain to-tour") : nothing}${html`<button class="press plain more" type="button" @click=${more}><span>${t("ui.next.more")}</span></button>`}`;
-    return card({
+    if (step >= 0) this.#lastStep = step;
+    const shared = {
       label: t("ui.region.card"),
-      kind: this.isAsking ? "question" : moment.bank.shown ? "transfer" : "ranges",
       header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => void this.#open(index)) : nothing,
-      ...(this.isAsking
-        ? { title: t("ranges.predict"), body: html`<p class="point">${t("ranges.predict.point")}</p>` }
-        : (this.#setup(step) ?? this.#story())),
-      footer: html`<pg-next><div class="moves" role="group" aria-label=${t("ui.next")}>${moves}</div>${this.isAsking ? nothing : links}</pg-next>`,
+    };
+    if (this.isAsking) {
+      return card({
+        ...shared,
+        kind: "question",
+        title: t("ranges.predict"),
+        body: html`<p class="point">${t("ranges.predict.point")}</p>`,
+        footer: this.#footer(this.#answers()),
+      });
+    }
+    return card({
+      ...shared,
+      kind: moment.bank.shown ? "transfer" : "ranges",
+      ...(this.#setup(step) ?? this.#story()),
+      footer: this.#footer(this.#moves(step, setUp), this.#links(step, ringLink, more)),
     });
   }
 
-  /** The card of a step whose new database is on the screen, and still unharmed. */
+  #footer(moves: readonly TemplateResult[], links?: TemplateResult): TemplateResult {
+    const label = this.#words.t("ui.next");
+    return html`<pg-next><div class="moves" role="group" aria-label=${label}>${moves}</div>${links ?? nothing}</pg-next>`;
+  }
+
+  #links(step: number, ringLink: string, more: () => void): TemplateResult {
+    const { t } = this.#words;
+    const { moment, tape } = this.#player;
+    const ringLabel = t("ranges.ring", { range: tape.names[moment.card.focus] });
+    const resume = {
+      label: t(this.#lastStep < 0 ? "ranges.tour.start" : "ranges.resumeTour"),
+      press: () => this.#open(Math.max(this.#lastStep, 0)),
+    };
+    const moreButton = html`<button class="press plain more" type="button" @click=${more}><span>${t("ui.next.more")}</span></button>`;
+    return html`<a class="press plain ring-link" href=${ringLink} target="_blank" rel="nofollow">${ringLabel}</a>
+      ${step < 0 ? button(resume, "plain to-tour") : nothing}${moreButton}`;
+  }
+
+  /** The card of a step that sets up a new database, until the step's last action has played. */
   #setup(index: number): Content | undefined {
     const { t } = this.#words;
     const step = this.#tour[index];
@@ -103,39 +125,59 @@ export class Card {
     return html`<b data-right=${isRight}>${t(isRight ? "ranges.predict.right" : "ranges.predict.wrong", { choice })}</b>`;
   }
 
+  /** The buttons, with the main one first. `step` is the tour's current step, or -1 outside the tour. */
   #moves(step: number, setUp: () => void): TemplateResult[] {
     const { t } = this.#words;
-    const player = this.#player;
-    const { moment, tape, taken, playing, loading } = player;
+    const { tape, taken, playing, loading } = this.#player;
     const next = step < 0 ? undefined : this.#tour[step + 1];
+    const moves = this.#freeMoves(next);
+    // The main button is highlighted only after the current move has played.
+    const look = playing || loading ? "" : "main";
+    const isPausedBeforeAction = !playing && taken.length < tape.run.actions.length;
+    if (isPausedBeforeAction) {
+      const label = t(this.#setup(step) ? (`ranges.tour.${this.#tour[step]?.move}` as Key) : "ranges.release");
+      moves.unshift(button({ label, press: () => this.#player.toggle() }, look));
+    } else if (next) {
+      moves.unshift(this.#nextStepButton(step, next, look));
+    } else if (step >= 0) {
+      return this.#endOfTour(setUp, look);
+    }
+    return moves.slice(0, 4);
+  }
+
+  /** The moves that fit this moment, except the one that the tour's next step makes. */
+  #freeMoves(next: Step | undefined): TemplateResult[] {
+    const player = this.#player;
+    const { moment, tape, taken } = player;
     const { at: _, ...planned } = next?.run.actions.at(-1) ?? {};
+    const key = tape.names[moment.card.focus]?.[0] ?? "";
     const value = String(taken.filter((action) => action.do === "write").length + 1);
-    const moves = cardMoves(moment, tape.names[moment.card.focus]?.[0] ?? "", value, this.#words)
+    return cardMoves(moment, key, value, this.#words)
       .filter(({ action }) => !same(action, planned) && !(action.do === "write" && next?.move === "write"))
       .map(({ label, action }) => {
         const act = (): Promise<void> => player.act(action);
         return button({ label, press: action.do === "crashClient" ? () => this.#ask(player.now, act) : act });
       });
-    // The next move lights up once this one has played.
-    const look = playing || loading ? "" : "main";
-    if (!playing && taken.length < tape.run.actions.length) {
-      const label = t(this.#setup(step) ? (`ranges.tour.${this.#tour[step]?.move}` as Key) : "ranges.release");
-      moves.unshift(button({ label, press: () => player.toggle() }, look));
-    } else if (next) {
-      const open = (): Promise<void> => this.#open(step + 1);
-      const pause = this.#tour[step]?.pause ?? player.now;
-      const press = next.move === "crashClient" ? () => this.#ask(pause, open) : open;
-      moves.unshift(button({ label: t(`ranges.tour.${next.move}${next.setup ? ".setup" : ""}` as Key), press }, look));
-    } else if (step >= 0) {
-      const href = address(`/experiments/stopped-ranges?lang=${document.documentElement.lang.slice(0, 2)}`);
-      return [
-        button({ label: t("ranges.own"), press: setUp }, look),
-        html`<a class="press" href=${href} target="_blank">${t("ranges.experiment")}</a>`,
-      ];
-    }
-    return moves.slice(0, 4);
   }
 
+  #nextStepButton(step: number, next: Step, look: string): TemplateResult {
+    const label = this.#words.t(`ranges.tour.${next.move}${next.setup ? ".setup" : ""}` as Key);
+    const open = (): Promise<void> => this.#open(step + 1);
+    const pause = this.#tour[step]?.pause ?? this.#player.now;
+    const press = next.move === "crashClient" ? () => this.#ask(pause, open) : open;
+    return button({ label, press }, look);
+  }
+
+  #endOfTour(setUp: () => void, look: string): TemplateResult[] {
+    const { t } = this.#words;
+    const href = address(`/experiments/stopped-ranges?lang=${document.documentElement.lang.slice(0, 2)}`);
+    return [
+      button({ label: t("ranges.own"), press: setUp }, look),
+      html`<a class="press" href=${href} target="_blank">${t("ranges.experiment")}</a>`,
+    ];
+  }
+
+  /** Asks for a prediction at time `now`. Answering it calls `crash`. */
   #ask(now: number, crash: () => Promise<void>): void {
     this.#question = { tape: this.#player.tape, now, crash };
     this.#player.seek(now);
@@ -145,7 +187,8 @@ export class Card {
     const answer = async (outcome: Outcome): Promise<void> => {
       await this.#question?.crash();
       if (this.isAsking) return; // the server didn't reply
-      [this.#question, this.#prediction] = [undefined, { outcome, run: this.#player.tape.run }];
+      this.#question = undefined;
+      this.#prediction = { outcome, run: this.#player.tape.run };
     };
     return outcomes.map((outcome) =>
       button({ label: this.#words.t(`ranges.predict.${outcome}`), press: () => answer(outcome) }),
@@ -154,7 +197,7 @@ export class Card {
 
   async #open(index: number): Promise<void> {
     const step = this.#tour[index];
-    if (step?.setup && index === this.#reached + 1) await this.#player.prepare(step.run, step.pause);
+    if (step?.setup && index === this.#lastStep + 1) await this.#player.prepare(step.run, step.pause);
     else if (step) await this.#player.show(step.run, step.pause);
   }
 }

@@ -18,12 +18,15 @@ const enabled = ":not([aria-disabled=true], :disabled, .tried)";
 const unspoken =
   "h2, .press, .words, .cm-editor, table, pre, [data-unspoken], [aria-hidden=true], [aria-live], [role=status], [role=alert]";
 
+/** Each card's text at its last announcement. */
 const spoken = new WeakMap<Element, CardText>();
+/** The control in a card that last got the focus. It may have been removed since. */
 let focused: { readonly control: Element; readonly card: Element; readonly wasAnswer: boolean } | undefined;
-/** The title that holds the focus for a main button to come. */
-let holder: Element | undefined;
+/** The title that has the focus until a main button appears. */
+let waitingTitle: Element | undefined;
 /** What the screen reader has read since the last announcement, because it got the focus. */
 let readOnFocus = "";
+let hasInteracted = false;
 let usesKeys = false;
 
 /** Several bundles on one page can call this. The first one serves all cards. */
@@ -35,50 +38,62 @@ export function voiceCards(words: Translator): void {
   document.body.append(region);
 
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let isPressed = false;
-  const speak = (): void => {
-    timer = undefined;
-    const heard = [readOnFocus];
-    const texts = [...document.querySelectorAll(cards)].map((card) => {
-      if (card.closest(busy) || !isShown(card)) return "";
-      const [before, now] = [spoken.get(card), read(card)];
-      spoken.set(card, now);
-      // The first card is read with its page, and a frame doesn't interrupt the page around it.
-      const text = isPressed || (before && parent === window) ? announcement(before, now, heard, words) : "";
-      heard.push(...now.paragraphs);
-      return text;
-    });
-    if (!texts.some(Boolean)) return;
-    revealFocus();
-    readOnFocus = "";
-    // With one element for all announcements, a screen reader that lags behind would read the latest one twice.
-    region.replaceChildren(Object.assign(document.createElement("p"), { textContent: texts.join(" ").trim() }));
+  const announceSoon = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      timer = undefined;
+      announce(region, words);
+    }, settleMs);
   };
-  const changed = (): void => {
+  const onCardChange = (): void => {
     keepFocus();
-    timer ??= setTimeout(speak, settleMs);
+    if (timer === undefined) announceSoon();
   };
-  new MutationObserver((records) => records.some(changesCard) && changed()).observe(document.body, {
+  const observer = new MutationObserver((records) => {
+    if (records.some(changesCard)) onCardChange();
+  });
+  observer.observe(document.body, {
     subtree: true,
     childList: true,
     characterData: true,
     attributeFilter: ["class", "hidden", "aria-disabled", "data-busy", "data-state"],
   });
-  const pressed = (event: Event): void => {
-    isPressed = true;
-    // Only a pointer's click has a count.
-    if (event.isTrusted) usesKeys = (event as UIEvent).detail === 0;
-  };
-  for (const type of ["click", "keydown"]) document.addEventListener(type, pressed, { capture: true });
-  document.addEventListener("keydown", walkOn);
+  for (const type of ["click", "keydown"]) document.addEventListener(type, noteInput, { capture: true });
+  document.addEventListener("keydown", focusNextAction);
   document.addEventListener("focusin", () => {
     noteFocus();
-    if (timer === undefined) return;
-    clearTimeout(timer);
-    timer = setTimeout(speak, settleMs);
+    // Moving the focus postpones a pending announcement.
+    if (timer !== undefined) announceSoon();
   });
   noteFocus();
-  changed();
+  onCardChange();
+}
+
+/** Puts what is new on the visible cards into the live region. */
+function announce(region: HTMLElement, words: Translator): void {
+  const alreadyRead = [readOnFocus];
+  const texts = [...document.querySelectorAll(cards)].map((card) => {
+    if (card.closest(busy) || !isShown(card)) return "";
+    const before = spoken.get(card);
+    const now = read(card);
+    spoken.set(card, now);
+    // The first card is read with its page, and a frame doesn't interrupt the page around it.
+    const shouldSpeak = hasInteracted || (before !== undefined && parent === window);
+    const text = shouldSpeak ? announcement(before, now, alreadyRead, words) : "";
+    alreadyRead.push(...now.paragraphs);
+    return text;
+  });
+  if (!texts.some(Boolean)) return;
+  revealFocus();
+  readOnFocus = "";
+  // With one element for all announcements, a screen reader that lags behind would read the latest one twice.
+  region.replaceChildren(Object.assign(document.createElement("p"), { textContent: texts.join(" ").trim() }));
+}
+
+function noteInput(event: Event): void {
+  hasInteracted = true;
+  // `detail` is the click count, which is 0 for keys and for clicks that a key caused.
+  if (event.isTrusted) usesKeys = (event as UIEvent).detail === 0;
 }
 
 function changesCard({ target }: MutationRecord): boolean {
@@ -90,13 +105,14 @@ function noteFocus(): void {
   const control = document.activeElement;
   const card = control?.closest(cards);
   focused = control && card ? { control, card, wasAnswer: isAnswer(control) } : undefined;
-  if (control !== holder) holder = undefined;
+  if (control !== waitingTitle) waitingTitle = undefined;
   // A screen reader learns of the focus after this task, which may still change the title.
   queueMicrotask(() => {
     readOnFocus = control?.matches("h2") ? textOf(control) : "";
   });
 }
 
+/** Applies the rules for the focus at the top of this file, after a card has changed. */
 function keepFocus(): void {
   if (focused === undefined) return;
   const { control } = focused;
@@ -109,14 +125,14 @@ function keepFocus(): void {
     focused = { ...focused, wasAnswer: isAnswer(control) };
   }
   const isLost = !control.isConnected && active === document.body;
-  const isWaiting = active === control && (control === holder || control.matches(".quiet"));
+  const isWaiting = active === control && (control === waitingTitle || control.matches(".quiet"));
   if (!isLost && !isWaiting) return;
   const card = focused.card.isConnected ? focused.card : [...document.querySelectorAll(cards)].find(isShown);
-  const main = card && first(card, ".main");
+  const main = card && firstUsable(card, ".main");
   if (main) main.focus({ preventScroll: true });
   else if (isLost) {
     const title = card?.querySelector("h2") ?? undefined;
-    holder = title;
+    waitingTitle = title;
     title?.focus({ preventScroll: true });
   }
 }
@@ -130,24 +146,25 @@ function revealFocus(): void {
   focused.control.scrollIntoView({ block: "nearest" });
 }
 
+/** Only the answers to a question are several main buttons in a row. */
 function isAnswer(control: Element): boolean {
   return control.matches(".main") && control.nextElementSibling?.matches(".main") === true;
 }
 
-function walkOn(event: KeyboardEvent): void {
+function focusNextAction(event: KeyboardEvent): void {
   const { key, target } = event;
   if (key !== "Enter" || !(target instanceof Element) || !target.matches("h2, .marking, .tried")) return;
   const card = target.closest(cards);
-  // A scene has nothing to go on to until it ends.
+  // While a scene plays, there is no next action yet.
   if (!card || card.matches("[data-kind=running]")) return;
   const controls = ":is(.body, .figure, footer) :is(.press, input, select), .figure :is(button, [role=button])";
-  const next = first(card, ".main") ?? first(card, controls);
+  const next = firstUsable(card, ".main") ?? firstUsable(card, controls);
   if (next === undefined) return;
   event.preventDefault();
   next.focus();
 }
 
-function first(card: Element, selector: string): HTMLElement | undefined {
+function firstUsable(card: Element, selector: string): HTMLElement | undefined {
   return [...card.querySelectorAll<HTMLElement>(selector)].find((one) => one.matches(enabled) && isShown(one));
 }
 

@@ -15,6 +15,7 @@ export function boxOf({ at, front }: Pick<Stack, "at" | "front">, model: Model):
   return text === "" ? boxAround(at, 10, 10) : boxAround(at, widthFor(front, model) + 2, 27);
 }
 
+/** The spots to try, as fractions of a route. */
 const allSteps = Array.from({ length: 21 }, (_, i) => i / 20);
 
 /** How far a message may step off its path if it's too wide for the room between two servers. */
@@ -26,6 +27,7 @@ const shortestRoute = 16;
 /** Two pills can overlap this much without hiding a letter. */
 const pillPadding = 6;
 
+/** Moves each stack to the best spot that the earlier ones, and the `unmoved` ones, have left free. */
 export function settle(
   stacks: readonly Stack[],
   on: Stage,
@@ -34,41 +36,57 @@ export function settle(
   unmoved: readonly Stack[] = [],
 ): readonly Stack[] {
   const pills = unmoved.map((stack) => boxOf(stack, model));
-  const covered = (box: Box): number => pills.reduce((sum, one) => sum + depth(box, one), 0);
   return stacks.map((stack) => {
-    const { front, limit } = stack;
-    const route = routeOf(on, front.from, front.to);
-    if (route === undefined) return stack;
-    const part = stack.way / route.length;
-    const { width, height } = boxOf(stack, model);
-    let best = { stack, cost: Infinity };
-    // A message that gets lost must not be drawn past the point where it does.
-    const end = limit ?? (front.dies === undefined ? 1 : 0.5);
-    const steps = allSteps.filter((step) => step <= end);
-    const angle = (route.degrees * Math.PI) / 180;
-    // A message on a cut link keeps to it. Another one stays on its side of the crack.
-    const sides = route.bend ? [] : sidesOf([...on.servers.keys()], model.state.cuts);
-    for (const aside of limit === undefined ? sidesteps : [0]) {
-      if (Math.abs(aside) >= best.cost) break;
-      for (const other of [part, ...steps]) {
-        const { at: spot, tail } = along(route, other);
-        const at = {
-          x: kept(spot.x - aside * Math.sin(angle), width / 2, on.box),
-          y: spot.y + aside * Math.cos(angle),
-        };
-        const box = boxAround(at, width, height);
-        if (aside !== 0 && (box.y < on.box.y || box.y + height > on.box.y + on.box.height)) continue;
-        // Touching two servers is better than going under one.
-        const under = obstacles.reduce((sum, one) => sum + (depth(box, one) + 2) ** 2 - 4, 0);
-        const cost = under + covered(box) + 8 * Math.abs(other - part) + Math.abs(aside);
-        if (cost >= best.cost || (aside !== 0 && sides[0] && crossing(on, sides, { from: spot, to: at }) < 1.5))
-          continue;
-        best = { stack: { ...stack, at, tail: aside === 0 ? tail : at }, cost };
-      }
-    }
-    pills.push(boxOf(best.stack, model));
-    return best.stack;
+    const placed = atBestSpot(stack, on, model, (box) => overlapCost(box, obstacles, pills));
+    if (placed === undefined) return stack;
+    pills.push(boxOf(placed, model));
+    return placed;
   });
+}
+
+/** Overlaps with obstacles are squared, because touching two servers is better than going under one. */
+function overlapCost(box: Box, obstacles: readonly Shape[], pills: readonly Box[]): number {
+  const withObstacles = obstacles.reduce((sum, obstacle) => sum + (depth(box, obstacle) + 2) ** 2 - 4, 0);
+  const withPills = pills.reduce((sum, pill) => sum + depth(box, pill), 0);
+  return withObstacles + withPills;
+}
+
+/** Tries spots on and next to the route, and weighs overlap against distance moved. Returns undefined if there is no route. */
+function atBestSpot(stack: Stack, on: Stage, model: Model, overlapAt: (box: Box) => number): Stack | undefined {
+  const { front, limit } = stack;
+  const route = routeOf(on, front.from, front.to);
+  if (route === undefined) return undefined;
+  const progress = stack.way / route.length;
+  const { width, height } = boxOf(stack, model);
+  // A message that gets lost must not be drawn past the point where it does.
+  const end = limit ?? (front.dies === undefined ? 1 : 0.5);
+  const steps = [progress, ...allSteps.filter((step) => step <= end)];
+  const angle = (route.degrees * Math.PI) / 180;
+  // A message on a cut link stays on that link. Any other message stays on its side of the partition.
+  const offsets = limit === undefined ? sidesteps : [0];
+  const sides = route.bend ? [] : sidesOf([...on.servers.keys()], model.state.cuts);
+
+  let best = { stack, cost: Infinity };
+  for (const offset of offsets) {
+    if (Math.abs(offset) >= best.cost) break;
+    const isOffRoute = offset !== 0;
+    for (const step of steps) {
+      const { at: onRoute, tail } = along(route, step);
+      const at = {
+        x: kept(onRoute.x - offset * Math.sin(angle), width / 2, on.box),
+        y: onRoute.y + offset * Math.cos(angle),
+      };
+      const box = boxAround(at, width, height);
+      const leavesStage = box.y < on.box.y || box.y + height > on.box.y + on.box.height;
+      if (isOffRoute && leavesStage) continue;
+      const cost = overlapAt(box) + 8 * Math.abs(step - progress) + Math.abs(offset);
+      if (cost >= best.cost) continue;
+      const nearsOtherSide = isOffRoute && sides.length > 0 && crossing(on, sides, { from: onRoute, to: at }) < 1.5;
+      if (nearsOtherSide) continue;
+      best = { stack: { ...stack, at, tail: isOffRoute ? at : tail }, cost };
+    }
+  }
+  return best.stack;
 }
 
 /**
@@ -83,7 +101,8 @@ export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Sha
     if (route === undefined || stack.limit !== undefined || !model.motion) return stack;
     const { width, height } = boxOf(stack, model);
     const free = allSteps.filter((step) => !isHidden(boxAround(route.at(step), width, height)));
-    const [first = 0, last = 1] = [free[0], free.at(-1)];
+    const first = free[0] ?? 0;
+    const last = free.at(-1) ?? 1;
     return { ...stack, ...along(route, first + ((last - first) * stack.way) / route.length) };
   });
   // Messages that leave a server together would hide each other.
@@ -92,14 +111,21 @@ export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Sha
   const unmoved = inView.filter((stack) => !hidden.includes(stack));
   const moved = settle(hidden, on, taken, model, unmoved);
   const all = inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
-  // A word steps aside for another word. A small ring has no room for that: see message-words.ts.
-  const isWorded = ({ front }: Stack): boolean => wordFor(front, model) !== "";
-  for (const stack of isSmall(on) ? [] : all.filter(isWorded)) {
-    const others = all.filter((one) => one !== stack && isWorded(one)).map((one) => boxOf(one, model));
-    if (others.some((box) => depth(boxOf(stack, model), box) > pillPadding))
-      all.splice(all.indexOf(stack), 1, ...settle([stack], on, [...taken, ...others], model));
+  // A small ring has no room to move labels apart: see message-words.ts.
+  return isSmall(on) ? all : separateLabels(all, on, taken, model);
+}
+
+/** Moves each labeled message that overlaps the label of another. */
+function separateLabels(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
+  const hasLabel = ({ front }: Stack): boolean => wordFor(front, model) !== "";
+  const placed = [...stacks];
+  for (const [index, stack] of stacks.entries()) {
+    if (!hasLabel(stack)) continue;
+    const others = placed.filter((other) => other !== stack && hasLabel(other)).map((other) => boxOf(other, model));
+    const overlaps = others.some((box) => depth(boxOf(stack, model), box) > pillPadding);
+    if (overlaps) placed[index] = settle([stack], on, [...taken, ...others], model)[0] ?? stack;
   }
-  return all;
+  return placed;
 }
 
 /** Between close neighbors, a message hardly moves and is never in full view, so it settles while the clock runs too. */
