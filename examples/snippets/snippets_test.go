@@ -22,8 +22,13 @@ func TestDocs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !strings.Contains(docs, "```"+filepath.Dir(name)+"\n"+string(snippet)+"```\n") {
-			t.Errorf("docs/guides/tracing.md does not show %s as it is", name)
+		block := "```" + filepath.Dir(name) + "\n"
+		want := "(../../examples/snippets/" + name + ")"
+		if strings.Contains(docs, block) {
+			want = block + string(snippet) + "```\n"
+		}
+		if !strings.Contains(docs, want) {
+			t.Errorf("docs/guides/tracing.md must show %s as it is, or only link to it", name)
 		}
 		if n := len(regexp.MustCompile(`(?m)^.+$`).FindAll(snippet, -1)); n > 20 {
 			t.Errorf("%s has %d lines of code: too many to paste", name, n)
