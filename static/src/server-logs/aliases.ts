@@ -27,9 +27,10 @@ export function aliasesOf(
     const hasFile = label.replace(/:\d+$/, "") !== noName;
     return [hasFile ? { label, code: "file", fields: { file: label } } : { label, code: "section", fields: { line } }];
   });
-  for (const { fields, evidence } of warnings) {
-    const line = evidence[0]?.line ?? 0;
-    if (fields["time"] === `:${line}`) aliases.push({ label: `:${line}`, code: "line", fields: { line } });
+  const causes = clusters.flatMap(({ changes }) => changes.map(({ cause }) => cause));
+  for (const { fields } of [...warnings, ...causes]) {
+    const [label, line] = /^:(\d+)$/.exec(String(fields["time"])) ?? [];
+    if (label !== undefined) aliases.push({ label, code: "line", fields: { line: Number(line) } });
   }
   return aliases;
 }

@@ -53,10 +53,11 @@ function verdictOf(scene: Scene): Verdict {
   );
 }
 
-const timeOf = ({ stamp }: Entry, log: readonly Entry[], index: number): string => {
+/** A line without a timestamp has that of the next line. At the end of a log, it is known by its place: see aliasesOf. */
+function timeOf({ stamp, index, line }: Entry, log: readonly Entry[]): string {
   const known = stamp ?? log.find((entry) => entry.index >= index && entry.stamp !== undefined)?.stamp;
-  return known === undefined ? "?" : clockText(known);
-};
+  return known === undefined ? `:${line}` : clockText(known);
+}
 
 function transfer({ previous, next, own, exit, campaign, end, start }: Scene): Verdict | undefined {
   if (next === undefined) return undefined;
@@ -157,7 +158,7 @@ function resignation(scene: Scene): Verdict | undefined {
     // Vault also creates its Raft instance without restarting. A new process prints a banner first.
     const code = exit.parsed.message.includes("creating Raft") ? "raftRestart" : "restart";
     if (!isQuiet) return undefined;
-    const time = timeOf(exit, own, exit.index);
+    const time = timeOf(exit, own);
     const starts = code === "restart" ? jointRestarts(scene, exit) : [];
     if (starts.length > 0) return ["clusterRestart", [exit, ...starts], { time, servers: ownersOf(starts) }];
     return [code, [lost, expired, exit], { time }];
@@ -228,7 +229,7 @@ function unaware(scene: Scene): Verdict | undefined {
   if (next === undefined || exit === undefined || !is("higherTerm", "quorumLost", "role")(exit)) return undefined;
   const isNews = exit.fact?.via === "leader" || exit.time > next.entry.time + slackOf(next.entry) + 100;
   if (!isNews) return undefined;
-  return ["unaware", [...lostConnections(scene), expired, exit], { time: timeOf(exit, own, exit.index) }];
+  return ["unaware", [...lostConnections(scene), expired, exit], { time: timeOf(exit, own) }];
 }
 
 /** steppedDown covers an etcd leader that left office before the next leader's term, in a log that was cut or filtered. */
@@ -236,7 +237,7 @@ function steppedDown({ old, own, exit, next }: Scene): Verdict | undefined {
   const line = own.find((entry) => is("lostLeader")(entry) && entry.peer === old);
   if (line === undefined || (exit !== undefined && exit.index < line.index && !is("role")(exit))) return undefined;
   const term = Number(/ at term (\d+)/.exec(line.parsed.message)?.[1]);
-  return term < (next?.term ?? Infinity) ? ["steppedDown", [line], { time: timeOf(line, own, line.index) }] : undefined;
+  return term < (next?.term ?? Infinity) ? ["steppedDown", [line], { time: timeOf(line, own) }] : undefined;
 }
 
 function timeout(scene: Scene): Verdict | undefined {

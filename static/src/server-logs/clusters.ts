@@ -54,25 +54,36 @@ export function clustersOf(files: readonly File[]): Cluster[] {
   if (!all.some((entry) => telling.has(entry.fact?.kind ?? "") || isEtcd(entry) || isFailure(entry))) return [];
   const names = new Names(all);
   const reference = (all.find(({ stamp }) => stamp?.yearless === false) ?? all.find(({ stamp }) => stamp))?.stamp?.time;
+  const found = files
+    .flatMap(({ name, entries }) => logsOf(entries, name, names))
+    .flatMap((log) => programOf(log) ?? []);
+  const products = new Set(found.flatMap(({ product }) => product ?? []));
+  // A short log may never name its program. It then goes with the others, and split checks whether it belongs there.
+  const [onlyProduct] = products.size === 1 ? products : [];
   const groups = new Map<string, { family: Family; logs: Log[] }>();
-  for (const log of files.flatMap(({ name, entries }) => logsOf(entries, name, names))) {
-    const sample = log.entries.find(({ fact }) => fact?.self !== undefined || telling.has(fact?.kind ?? ""));
-    const family = (sample ?? log.entries.find(isWarning))?.family;
-    if (family === undefined) continue;
+  for (const { log, family, product } of found) {
     setTimes(log, reference);
-    const system = (family === "hashicorp" && sample && productOf(sample.parsed)) || systems[family];
+    const system = (family === "hashicorp" && (product ?? onlyProduct)) || systems[family];
     const group = groups.get(system) ?? { family, logs: [] };
     groups.set(system, group);
     group.logs.push(log);
   }
   return [...groups].flatMap(([system, { family, logs }]) =>
-    split(serversOf(logs, names, family))
+    split(serversOf(logs, names, family), ({ id }) => family !== "hashicorp" || names.hasAddress(id))
       .map(withUniqueNames)
       .map((servers) => ({ family, system, id: clusterIdOf(servers), servers })),
   );
 }
 
 const isWarning = ({ fact }: Entry): boolean => /^(?:slowDisk|lateHeartbeat|unreachable)$/.test(fact?.kind ?? "");
+
+/** programOf says what printed a log. A steady leader has no line about elections, so its warnings count too. */
+function programOf(log: Log): { log: Log; family: Family; product: string | undefined } | undefined {
+  const isTelling = ({ fact }: Entry): boolean => fact?.self !== undefined || telling.has(fact?.kind ?? "");
+  const sample = log.entries.find(isTelling) ?? log.entries.find(isWarning);
+  if (sample?.family === undefined) return undefined;
+  return { log, family: sample.family, product: sample.family === "hashicorp" ? productOf(sample.parsed) : undefined };
+}
 
 function serversOf(logs: readonly Log[], names: Names, family: Family): Server[] {
   const servers = new Map<string, Server>();
@@ -149,8 +160,11 @@ function clusterIdOf(servers: readonly Server[]): string | undefined {
   return undefined;
 }
 
-/** split separates servers that belong to different clusters. An excerpt too short to tell joins the first cluster. */
-function split(servers: readonly Server[]): Server[][] {
+/**
+ * split separates servers that belong to different clusters. An excerpt too short to tell joins the first cluster.
+ * `isIdentified` is false for a server that another log may know by another name.
+ */
+function split(servers: readonly Server[], isIdentified: (server: Server) => boolean): Server[][] {
   const parents = new Map<unknown, unknown>();
   const rootOf = (item: unknown): unknown => {
     let root = item;
@@ -176,7 +190,8 @@ function split(servers: readonly Server[]): Server[][] {
   for (const server of servers) groups.set(rootOf(server), [...(groups.get(rootOf(server)) ?? []), server]);
   const isCluster = (group: readonly Server[]): boolean =>
     group.some(({ entries }) => entries.length > 0) &&
-    (group.length >= 3 || group.some((server) => established.has(server)));
+    (group.filter((server) => !server.anonymous && isIdentified(server)).length >= 3 ||
+      group.some((server) => established.has(server)));
   const clusters = [...groups.values()].filter(isCluster);
   const others = new Set(clusters.slice(1).flat());
   return [servers.filter((server) => !others.has(server)), ...clusters.slice(1)];

@@ -14,6 +14,17 @@ export type Election = {
 /** News of a leader can seem to come this long before its election, because clocks differ. */
 const skew = 5000;
 
+/** hashicorp/raft logs a win, and then the new role. If the second line was cut, fillWins lets the first stand for it. */
+export function fillWins({ entries }: Server): void {
+  const lines = entries.filter(({ fact }) => fact?.kind === "role" || fact?.kind === "won");
+  for (const [i, entry] of lines.entries()) {
+    // A log store may swap lines that have the same time.
+    const hasRole = [lines[i - 1], lines[i + 1]].some((line) => line !== undefined && isWin(line));
+    if (entry.fact?.kind !== "won" || hasRole) continue;
+    entry.fact = { kind: "role", role: "leader", term: entry.fact.term, inferred: true };
+  }
+}
+
 /** electionsOf lists the elections in order. */
 export function electionsOf(entries: readonly Entry[], servers: readonly Server[]): Election[] {
   const facts = entries.filter(({ fact }) => fact !== undefined && fact.kind !== "context" && fact.kind !== "traffic");

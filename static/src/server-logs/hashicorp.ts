@@ -18,7 +18,7 @@ function selfOf(line: Parsed, field: string): string | undefined {
 function memberOf(line: Parsed, field: string): Member {
   const value = line.fields?.[field];
   if (isRow(value)) return { id: textOf(value["ID"]), address: textOf(value["Address"]) };
-  const text = fieldOf(line, field) ?? find(/(?:peer|to|from) (\{[^}]*\}|\S+:\d+)/, line.message);
+  const text = fieldOf(line, field) ?? find(/(?:peer|to|from) (\{[^}]*\}|[^\s=]+:\d+)/, line.message);
   const match = /^\{\w+ (\S+) (\S+)\}/.exec(text ?? "");
   return match === null ? { address: text } : { id: match[1], address: match[2] };
 }
@@ -55,7 +55,7 @@ function timeout(line: Parsed): Fact {
 }
 
 function leaderKnown(line: Parsed): Fact {
-  const address = fieldOf(line, "leader") ?? find(/have a leader: (\S+:\d+)/, line.message);
+  const address = fieldOf(line, "leader") ?? find(/have a leader: ([^\s=]+:\d+)/, line.message);
   const candidate = memberOf(line, "from");
   const members = [{ id: fieldOf(line, "leader-id"), address }];
   return { kind: "hasLeader", peer: candidate.address, leader: address, members };

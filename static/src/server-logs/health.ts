@@ -96,7 +96,9 @@ function warningOf(entry: Entry): Warning {
   const { kind, failure, peer } = entry.fact ?? {};
   if (failure !== undefined && peer !== undefined) return failures[failure];
   if (kind === "lateHeartbeat" && lengthOf(entry) === 0) return "missedTick";
-  return ruleOf(entry)?.[0] ?? "other";
+  const code = ruleOf(entry)?.[0] ?? "other";
+  // A line that was cut off before its duration can only be quoted.
+  return needs.duration.test(code) && lengthOf(entry) === 0 ? "other" : code;
 }
 
 /** warningsOf counts one server's recognized lines by what they mean. */
@@ -126,7 +128,7 @@ export function summaryOf(
     time: first?.stamp === undefined ? "" : clockText(first.stamp),
   };
   if (needs.servers.test(code)) fields["servers"] = [...new Set(lines.map(peerOf))];
-  if (needs.duration.test(code)) fields["duration"] = lengthOf(first) > 0 ? durationText(lengthOf(first)) : "?";
+  if (needs.duration.test(code)) fields["duration"] = durationText(lengthOf(first));
   const quote = first === undefined ? "" : displayText(first.parsed, maxQuote);
   if (needs.text.test(code)) fields["text"] = quote;
   return {

@@ -8,7 +8,7 @@ import type { Cluster } from "./clusters";
 import { clustersOf } from "./clusters";
 import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
-import { electionsOf, rivalsOf } from "./elections";
+import { electionsOf, fillWins, rivalsOf } from "./elections";
 import { endingOf, isFiltered, openingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
@@ -109,7 +109,10 @@ export class Importer {
     ownerless: readonly Entry[],
   ): ClusterAccount {
     const { servers } = cluster;
-    for (const server of servers) fillTerms(server);
+    for (const server of servers) {
+      fillWins(server);
+      fillTerms(server);
+    }
     const shifts = alignClocks(servers);
     const entries = interleave(servers);
     const elections = electionsOf(entries, servers);

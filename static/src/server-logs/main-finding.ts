@@ -67,9 +67,7 @@ export function mainFinding(
 function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Subject {
   const all = clusters.flatMap(({ changes }) => changes);
   const count = all.filter(isLeaderChange).length;
-  const changes = all.filter(
-    ({ cause }) => !uneventful.includes(cause.code) && !Object.values(cause.fields).includes("?"),
-  );
+  const changes = all.filter(({ cause }) => !uneventful.includes(cause.code));
   const settled = changes.filter(({ certainty, cause }) => certainty.code !== "open" && !planned.includes(cause.code));
   if (count > 1) return commonest(settled.filter(isLeaderChange)) ?? commonest(changes.filter(isLeaderChange));
 
@@ -80,9 +78,12 @@ function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Sub
       .sort((a, b) => codes.indexOf(a.code) - codes.indexOf(b.code) || Number(b.fields["n"]) - Number(a.fields["n"]));
   // A healthy cluster logs errors until it has its first leader, and routine warnings at any time.
   const elected = all.filter(({ to, cause }) => to !== null && cause.code !== "alreadyLeader").at(-1);
-  const isNews = ({ code, until, severity }: WarningAccount): boolean =>
-    elected === undefined ||
-    (severity >= severities.lasting ? until > elected.at || count > 0 : code === "timeout" && until > elected.at);
+  const isNews = ({ code, until, severity, quote }: WarningAccount): boolean => {
+    if (elected === undefined) return true;
+    if (until > elected.at) return severity >= severities.lasting || code === "timeout";
+    // An earlier error may explain a leader change, unless it only says that there was no leader yet.
+    return count > 0 && severity >= severities.lasting && !/no (?:cluster )?leader/i.test(quote);
+  };
   const [worst] = [...among(["crash"]), ...among(lesser).filter(isNews)].sort((a, b) => b.severity - a.severity);
   const atLeast = (severity: number): Subject => (worst && worst.severity >= severity ? worst : undefined);
   return (
@@ -130,10 +131,11 @@ function nextLog(subject: Subject, clusters: readonly ClusterAccount[]): Account
   const leaders = servers
     .filter(({ state }) => state === "leader" && about?.code === "timeout")
     .map(({ name }) => name);
+  // Failed requests for votes only follow from the loss of the leader.
+  const lost = clusters.flatMap(({ changes }) => changes.flatMap(({ from, to }) => (to === null ? (from ?? []) : [])));
+  const witnesses = new Set([...lost, ...(about?.peers ?? [])]);
   const isExcerpt = clusters.some(({ limits }) => limits.some(({ code }) => code === "excerpt"));
-  return (
-    ask(about?.peers ?? []) ?? ask(leaders) ?? (isExcerpt ? whole : ask(about ? servers.map(({ name }) => name) : []))
-  );
+  return ask([...witnesses]) ?? ask(leaders) ?? (isExcerpt ? whole : ask(about ? servers.map(({ name }) => name) : []));
 }
 
 const isStop = ({ cause }: Change): boolean => stops.includes(cause.code);

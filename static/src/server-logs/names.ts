@@ -40,6 +40,11 @@ export class Names {
     return this.#ids.get(reference) ?? this.#addresses.get(reference) ?? reference;
   }
 
+  /** hasAddress reports whether the logs give a server's address. */
+  hasAddress(id: string): boolean {
+    return isAddress(id) || [...this.#ids.values()].includes(id);
+  }
+
   /** nameOf returns something more readable than an ID, if the logs have it. */
   nameOf(id: string): string | undefined {
     return this.#names.get(id);
@@ -84,9 +89,12 @@ const isAddress = (reference: string): boolean => /:\d+$/.test(reference);
 /** Consul announces each new leader within this time of the election. */
 const announcementDelay = 5000;
 
+/** A deposed leader may hear the announcement this long before it steps down. A later step-down may be another election's. */
+const stepDownDelay = 1000;
+
 /**
  * announcements pairs each name that Consul announces as the leader with the address that the same server's Raft library
- * has as its leader just before, or else when it next loses its leader.
+ * has as its leader just before or after, or else when it next loses its leader.
  */
 function announcements(facts: readonly Entry[]): (readonly [string | undefined, string | undefined])[] {
   const pairs: (readonly [string | undefined, string | undefined])[] = [];
@@ -98,7 +106,10 @@ function announcements(facts: readonly Entry[]): (readonly [string | undefined, 
     const stream = `${file} ${parsed.source}`;
     const before = latest.get(stream);
     latest.set(stream, entry);
-    if (before?.fact?.kind === "leader" && fact.kind === "timeout") pairs.push([before.fact.peer, fact.peer]);
+    if (before?.fact?.kind === "leader") {
+      const stepsDown = fact.role === "follower" && timeOf(entry) - timeOf(before) < stepDownDelay;
+      if (stepsDown || fact.kind === "timeout") pairs.push([before.fact.peer, fact.peer]);
+    }
     if (before?.fact?.kind !== "role" || fact.kind !== "leader") continue;
     const address = before.fact.role === "leader" ? before.fact.self : before.fact.peer;
     if (timeOf(entry) - timeOf(before) < announcementDelay) pairs.push([fact.peer, address]);
