@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/layout"
 )
 
 // files stores a register in a directory:
@@ -30,10 +31,10 @@ type files struct {
 }
 
 const (
-	suffix     = ".class"
+	suffix     = layout.ClassSuffix
 	unfinished = ".part" // suffix of files that are being written
-	clockFile  = "clock"
-	damaged    = "damaged"
+	clockFile  = layout.ClassClock
+	damaged    = layout.DamagedClasses
 	// version is the version of the file format. Files of later versions are not touched.
 	version = 1
 )

@@ -151,7 +151,7 @@ func giveUp(o dataOptions) string {
 		return "If no backup has it, purge it from NATS, as docs/operating/scaling.md describes."
 	}
 	return "If no backup has it, stop the server and delete the files. If you delete an assignment, also delete its students' files. " +
-		`For a student's record, the teacher uses "Replace a lost link" instead.`
+		`For a student's record, the teacher uses "Replace a lost link" instead. For a missing folder, create an empty one.`
 }
 
 // logDamage names the damage in a server's data directory without waiting for a visitor to run into it.

@@ -96,6 +96,8 @@ func TestABackupThatWouldBeEmptyIsAnError(t *testing.T) {
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
 	write(t, archive, "yesterday's")
 	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitUnusable, "that a playground has used")
+	must(t, os.Mkdir(filepath.Join(dir, "journals"), 0o700)) // as after an interrupted first start
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "would be empty")
 	startChild(t, dir).kill()
 	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "would be empty")
 	if kept, err := os.ReadFile(archive); err != nil || string(kept) != "yesterday's" {
@@ -199,5 +201,45 @@ func TestARestoreOnlyWarnsOfADamagedLinkOrClass(t *testing.T) {
 		must(t, os.Truncate(files[0], 20))
 		playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "everything else")
 		playground(t, nil, "data", "restore", "-data", t.TempDir(), archive).want(t, exitOK, filepath.Base(files[0])[:8])
+	}
+}
+
+func TestAFolderThatAnOlderVersionNeverHadDoesNotFailABackup(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS("testdata/older/6c08dab3/data")))
+	playground(t, nil, "data", "backup", "-data", dir, "-").want(t, exitOK, "records/: the folder is missing, unless")
+	serveUntil(t, dir, "")
+	if got := playground(t, nil, "data", "backup", "-data", dir, "-"); !strings.HasPrefix(got.stderr, "The backup is complete") {
+		t.Errorf("after an upgrade: %s", got.stderr)
+	}
+}
+
+func TestTeachersAreWarnedOnlyIfARestoreReplacedLostWork(t *testing.T) {
+	intact, archive := t.TempDir(), filepath.Join(t.TempDir(), "backup.tar.gz")
+	c := startChild(t, intact)
+	defer func() { c.kill() }()
+	results, page := c.submit("/assignments", url.Values{"title": {"Week 1"}, "lesson": {"election"}})
+	c.submit(matchIn(page, `(/a/\w+)`), url.Values{"name": {"Student One"}, "identifier": {"7"}})
+	playground(t, nil, "data", "backup", "-data", intact, archive).want(t, exitOK, "")
+
+	damaged := t.TempDir()
+	must(t, os.Mkdir(filepath.Join(damaged, "records"), 0o700))
+	for name, content := range filesIn(t, filepath.Join(intact, "records")) {
+		write(t, filepath.Join(damaged, "records", name), string(content[:50]))
+	}
+	for state, dir := range map[string]string{"intact": intact, "damaged": damaged, "empty": t.TempDir()} {
+		c.kill()
+		summary := playground(t, nil, "data", "restore", "-data", dir, archive).stdout
+		playground(t, nil, "data", "restore", "-data", dir, archive).want(t, exitOK, "") // repeating it removes no warning
+		c = startChild(t, dir)
+		for warning, text := range map[string]string{
+			"erased after the backup":      summary,
+			"This assignment was restored": c.page(results),
+			"restored from a backup":       c.page(results + "/grades.csv"),
+		} {
+			if got := strings.Contains(text, warning); got != (dir != intact) {
+				t.Errorf("%s directory: %q is shown: %t", state, warning, got)
+			}
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"maps"
 	"net/url"
 	"os"
@@ -18,6 +19,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftplayground/internal/store/transfer"
 )
 
 // damagedFixture has every kind of stored file.
@@ -172,6 +175,59 @@ func TestEveryKindOfDamageIsNamedAndRestored(t *testing.T) {
 			})
 		}
 	}
+}
+
+//racelist:off
+func TestAMissingFolderIsNamedAndRestored(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts a server for each folder")
+	}
+	for _, folder := range []string{"journals", "links", "classes", "records"} {
+		for _, restarts := range []bool{false, true} {
+			t.Run(fmt.Sprint(folder, " restart=", restarts), func(t *testing.T) {
+				t.Parallel()
+				recoverFolder(t, folder, restarts)
+			})
+		}
+	}
+}
+
+func recoverFolder(t *testing.T, folder string, restarts bool) {
+	const everything = "Clusters: 7, links: 6, classes: 6, records: 25"
+	dir, archives := t.TempDir(), t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS(filepath.Join(damagedFixture, "data"))))
+	store, _ := openDirectory(dir, slog.New(slog.DiscardHandler), t.Output()) // unlike a server, this expires nothing
+	must(t, store.Close())
+	nightly := filepath.Join(archives, "backup.tar.gz")
+	backUp := func() result { return playground(t, nil, "data", "backup", "-data", dir, nightly) }
+	backUp().want(t, exitOK, everything)
+
+	must(t, os.RemoveAll(filepath.Join(dir, folder)))
+	backUp().want(t, exitFailed, folder+"/: the folder is missing")
+	rest := filepath.Join(archives, "backup-damaged-1.tar.gz")
+	saved := t.TempDir()
+	must(t, transfer.Unpack(t.Context(), bytes.NewReader(filesIn(t, archives)[filepath.Base(rest)]), saved))
+	if !maps.EqualFunc(filesIn(t, saved), filesIn(t, dir), bytes.Equal) {
+		t.Error("the backup doesn't have everything else")
+	}
+
+	good := nightly
+	if restarts { // which creates the folder again
+		serveUntil(t, dir, folder+"/ was found missing")
+		backUp().want(t, exitOK, folder+"/ was found missing")
+		backUp().want(t, exitOK, "warning")
+		kept, _ := filepath.Glob(filepath.Join(archives, "*-before-damage-*")) // the pattern is valid
+		if len(kept) != 1 {
+			t.Fatalf("the earlier backups are %q", kept)
+		}
+		good = kept[0]
+	}
+	playground(t, nil, "data", "restore", "-data", dir, rest).want(t, exitOK, "still has damage")
+	restored := playground(t, nil, "data", "restore", "-data", dir, good)
+	if restored.code != exitOK || restored.stderr != "" || !strings.Contains(restored.stdout, folder+"/") {
+		t.Errorf("%+v", restored)
+	}
+	backUp().want(t, exitOK, everything)
 }
 
 func (m morning) recoverFrom(t *testing.T, kind, victim, harm string) {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/natsconn"
 	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/store/transfer"
@@ -30,7 +31,7 @@ or discards work at the destination, so you can run it again at any time. Except
 Replicas can keep running. If FILE is -, the archive goes to standard output, or comes from standard input.
 
 If data is damaged, a backup names it, saves everything else without replacing an earlier file, and exits with 1.
-Damage that the server has already set aside is only a warning.
+Damage that the server has already set aside is only a warning. A restore also brings back assignments that were erased after the backup.
 
 Options:
 `
@@ -131,7 +132,7 @@ func openStore(ctx context.Context, o dataOptions, exit *int, log *slog.Logger, 
 
 // keepOwner returns a function that gives the server's user the files that a command has written as root.
 func keepOwner(dir string, exit *int, stderr io.Writer) func() {
-	restore := disk.KeepOwner(dir, "journals")
+	restore := disk.KeepOwner(dir, transfer.AnyFolder(dir))
 	return func() {
 		if err := restore(); err != nil {
 			fmt.Fprintln(stderr, "playground:", err)
@@ -199,8 +200,11 @@ func parseDataOptions(args []string, env environment, stderr io.Writer) (string,
 	default:
 		err = o.chooseStore(env)
 	}
-	if err == nil && (direction == "import" || direction == "backup" && o.cluster == "") {
-		err = checkUsed(o.dir)
+	if err == nil && direction == "import" {
+		err = checkUsed(o.dir, layout.Journals)
+	}
+	if err == nil && direction == "backup" && o.cluster == "" { // a backup names a missing folder, and saves the others
+		err = checkUsed(o.dir, transfer.AnyFolder(o.dir))
 	}
 	if err != nil {
 		err = flags.misuse("%w", err)
@@ -244,8 +248,8 @@ func (o *dataOptions) checkCluster() error {
 }
 
 // checkUsed catches a mistyped path. Opening it would create it, and the command would succeed with nothing.
-func checkUsed(dir string) error {
-	if _, err := os.Stat(filepath.Join(dir, "journals")); err != nil {
+func checkUsed(dir, folder string) error {
+	if _, err := os.Stat(filepath.Join(dir, folder)); err != nil {
 		return fmt.Errorf("-data must be a directory that a playground has used: %w", err)
 	}
 	return nil

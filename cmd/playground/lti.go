@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/lti"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/records"
 )
 
@@ -76,7 +77,7 @@ func parseLTIOptions(args []string, env environment, stderr io.Writer) (ltiActio
 		err = fmt.Errorf("unexpected argument %q", o.rest[0])
 	default:
 		if err = o.chooseStore(env); err == nil && o.cluster == "" {
-			err = checkUsed(o.dir)
+			err = checkUsed(o.dir, layout.Journals)
 		}
 	}
 	if err != nil {

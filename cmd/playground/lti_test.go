@@ -9,6 +9,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 
 	"raftplayground/internal/homework/lti"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/transfer"
 )
 
@@ -57,7 +58,7 @@ func TestLTICommand(t *testing.T) {
 		t.Errorf("the keys were %v, and are %v", before, after)
 	}
 	playground(t, nil, "lti", "restored", "-data", dir).want(t, exitOK, "")
-	if _, err := os.Stat(filepath.Join(dir, transfer.RecordsDir, "r-lti.epoch")); err != nil {
+	if _, err := os.Stat(filepath.Join(dir, layout.Records, "r-lti.epoch")); err != nil {
 		t.Error(err)
 	}
 }

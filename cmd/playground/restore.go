@@ -33,6 +33,7 @@ func restore(ctx context.Context, o dataOptions, stdout, stderr io.Writer) (exit
 	if o.cluster == "" {
 		defer keepOwner(o.dir, &exit, stderr)()
 		_, missing := os.Stat(o.dir)
+		transfer.PrepareDir(o.dir, log)
 		lock, err := journal.OpenFiles(o.dir, quiet)
 		if err != nil {
 			fmt.Fprintln(stderr, "playground:", explainDirectory(o.dir, err))
@@ -78,7 +79,7 @@ func restore(ctx context.Context, o dataOptions, stdout, stderr io.Writer) (exit
 	}
 	defer from.Close()
 
-	report, err := transfer.Copy(ctx, from, to, log)
+	report, err := transfer.Restore(ctx, from, to, log)
 	printRestored(stdout, report)
 	if err != nil && !errors.Is(err, transfer.ErrDamaged) {
 		return copyFailed(stderr, err)
@@ -127,6 +128,10 @@ func printRestored(w io.Writer, r transfer.Report) {
 	line("Kept, because the server's version is newer", func(c transfer.Counts) int { return c.Newer })
 	if line("Not restored, because a teacher has deleted the student", func(c transfer.Counts) int { return c.Deleted }) {
 		fmt.Fprintln(w, "To read a deleted student's grades, restore into a new directory, and start a second server on it.")
+	}
+	if r.RestoredAssignments > 0 {
+		fmt.Fprintf(w, "Assignments brought back: %d. Their results pages warn that grades may be too low.\n", r.RestoredAssignments)
+		fmt.Fprintln(w, "That includes any assignment that was erased after the backup, with its names, grades and links. Ask its teacher to delete it again.")
 	}
 }
 

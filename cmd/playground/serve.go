@@ -21,6 +21,7 @@ import (
 	"raftplayground/internal/process/desktop"
 	"raftplayground/internal/process/listen"
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/transfer"
 	"raftplayground/internal/web/practice"
@@ -85,6 +86,7 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	c.web.Lessons, c.web.Scorm = library, scormPackager()
 	var measured *journal.Measured
 	if c.data != "" {
+		transfer.PrepareDir(c.data, log)
 		files, err := journal.OpenFiles(c.data, log)
 		if err == nil {
 			defer closeSoon(func() { _ = files.Close() })
@@ -92,13 +94,13 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 			err = manager.KeepIn(measured)
 		}
 		if err == nil {
-			c.web.Links, err = moment.OpenFiles(filepath.Join(c.data, transfer.LinksDir), moment.DefaultRoom())
+			c.web.Links, err = moment.OpenFiles(filepath.Join(c.data, layout.Links), moment.DefaultRoom())
 		}
 		if err == nil {
-			c.web.Records, err = records.OpenDir(filepath.Join(c.data, transfer.RecordsDir), log)
+			c.web.Records, err = records.OpenDir(filepath.Join(c.data, layout.Records), log)
 		}
 		if err == nil {
-			c.web.Register, err = register.Open(filepath.Join(c.data, transfer.ClassesDir), c.limits.KeepJournals, log)
+			c.web.Register, err = register.Open(filepath.Join(c.data, layout.Classes), c.limits.KeepJournals, log)
 		}
 		if errors.Is(err, syscall.ENOTDIR) {
 			err = fmt.Errorf("%w\n-data must be a directory (it is created if needed), but %s or one of its parents is a file", err, c.data)

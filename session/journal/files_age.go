@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"raftplayground/internal/store/layout"
 )
 
 // File times show how long a journal has not been used. But a journal must not be removed for that if no server was
@@ -25,7 +27,7 @@ type served struct {
 	Served
 }
 
-const servedFile = "served.json"
+const servedFile = layout.Served
 
 // Unused implements Journal.
 func (f *Files) Unused(ctx context.Context, long time.Duration) ([]Info, error) {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+
+	"raftplayground/internal/store/layout"
 )
 
 // CheckFile checks the content of a file of Files, given its path in the data directory. It only reads, so a server may be using
@@ -16,18 +18,18 @@ import (
 //   - ErrUnknown or ErrPosition for a mark or keyframe whose journal is missing or has lost its end
 //   - ErrNote for a mark or keyframe that has changed
 func CheckFile(dir fs.FS, file string, content []byte) error {
-	folder, base := path.Split(file)
+	folder, base := path.Dir(file), path.Base(file)
 	name, suffix := splitFile(base)
 	field, isNote := map[string]string{markSuffix: markField, keyframeSuffix: keyframeField}[suffix]
 	switch {
-	case folder == "journals/" && suffix == linesSuffix:
+	case folder == layout.Journals && suffix == linesSuffix:
 		_, err := parseLines(name, content)
 		return err
-	case folder == "journals/" && isNote:
+	case folder == layout.Journals && isNote:
 		return checkNote(dir, name, field, content)
-	case folder == "quarantine/" && suffix == reasonSuffix:
+	case folder == layout.Quarantine && suffix == reasonSuffix:
 		return &QuarantineError{name, CutReason(string(content))}
-	case folder == "quarantine/" && isNote:
+	case folder == layout.Quarantine && isNote:
 		if err := checkNote(dir, name, field, content); errors.Is(err, ErrPosition) {
 			return err
 		}
@@ -45,9 +47,9 @@ func checkNote(dir fs.FS, name, field string, content []byte) error {
 	if note == nil {
 		return ErrNote
 	}
-	lines, err := fs.ReadFile(dir, "journals/"+name+linesSuffix)
+	lines, err := fs.ReadFile(dir, path.Join(layout.Journals, name+linesSuffix))
 	if errors.Is(err, fs.ErrNotExist) {
-		if _, err := fs.Stat(dir, "journals/"+name+removedSuffix); err != nil {
+		if _, err := fs.Stat(dir, path.Join(layout.Journals, name+removedSuffix)); err != nil {
 			return ErrUnknown
 		}
 	}

@@ -8,11 +8,12 @@ import (
 	"path/filepath"
 
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/storeerr"
 )
 
 const (
-	linesSuffix     = ".jsonl"
+	linesSuffix     = layout.JournalSuffix
 	markSuffix      = ".mark"
 	keyframeSuffix  = ".keyframe"
 	reasonSuffix    = ".reason"
@@ -20,9 +21,9 @@ const (
 	removedSuffix   = ".removed" + temporarySuffix // the lines of a journal that is being removed
 )
 
-func (f *Files) lockPath() string   { return filepath.Join(f.dir, "lock") }
-func (f *Files) journals() string   { return filepath.Join(f.dir, "journals") }
-func (f *Files) quarantine() string { return filepath.Join(f.dir, "quarantine") }
+func (f *Files) lockPath() string   { return filepath.Join(f.dir, layout.Lock) }
+func (f *Files) journals() string   { return filepath.Join(f.dir, layout.Journals) }
+func (f *Files) quarantine() string { return filepath.Join(f.dir, layout.Quarantine) }
 
 func (f *Files) path(name, suffix string) string {
 	return filepath.Join(f.journals(), name+suffix)

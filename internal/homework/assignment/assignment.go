@@ -84,6 +84,8 @@ type Assignment struct {
 	Rubrics  []rubric.Rubric `json:"rubrics,omitempty"`
 	Students []Student       `json:"students,omitempty"` // in the order in which they joined
 	Changed  time.Time       `json:"changed"`
+	// Restored is when a backup last replaced the lost assignment. Students and changes from after that backup may be missing.
+	Restored time.Time `json:"restored,omitzero"`
 	// Unsplit has the rubrics, as they were assigned, of the lessons that have been split since.
 	Unsplit []rubric.Rubric `json:"-"`
 	// Exercises are graded on correctness. Their seeds come from Secret, which must never leave the server.

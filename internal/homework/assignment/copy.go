@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
@@ -13,6 +14,9 @@ import (
 
 // IDOf returns the assignment that a key of the record store holds. ok is false for other kinds of records.
 func IDOf(key string) (id string, ok bool) { return strings.CutPrefix(key, assignmentPrefix+".") }
+
+// RecordKey is the inverse of IDOf.
+func RecordKey(id string) string { return assignmentKey(id) }
 
 // Memberships returns what an assignment in a store says about its present and former students.
 func Memberships(ctx context.Context, r *records.Store, id string) (map[learner.ID]learner.Membership, error) {
@@ -34,18 +38,18 @@ func Memberships(ctx context.Context, r *records.Store, id string) (map[learner.
 }
 
 // Copy copies an assignment to another store, and merges the two lists of students. Copy the learners first. It
-// returns the errors of records.Store.CopyTo.
-func Copy(ctx context.Context, from, to *records.Store, id string) error {
+// returns the errors of records.Store.CopyTo. If a backup replaces a lost assignment, Copy marks it as restored, and reports that.
+func Copy(ctx context.Context, from, to *records.Store, id string, fromBackup bool) (restored bool, err error) {
 	var unlisted []*learner.Record
-	_, err := read(ctx, to, id)
+	_, err = read(ctx, to, id)
 	if errors.Is(err, records.ErrDamaged) {
 		// The source's list may lack students who joined at the destination. Their names are lost, but not their work.
 		unlisted, err = learner.NewStore(to).Members(ctx, id)
 	}
 	if err != nil && !errors.Is(err, ErrUnknown) {
-		return err
+		return false, err
 	}
-	return from.CombineInto(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
+	err = from.CombineInto(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
 		result, err := parse(records.Record{Key: assignmentKey(id), Value: source})
 		if err != nil {
 			return nil, err
@@ -56,6 +60,9 @@ func Copy(ctx context.Context, from, to *records.Store, id string) error {
 			result = there
 		case !errors.Is(err, records.ErrDamaged): // no record at all doesn't parse either
 			return nil, err
+		case fromBackup:
+			result.Restored = time.Now()
+			restored = true
 		case unlisted == nil:
 			return source, nil
 		}
@@ -66,6 +73,7 @@ func Copy(ctx context.Context, from, to *records.Store, id string) error {
 		}
 		return result.encode()
 	})
+	return restored && err == nil, err
 }
 
 // combine adds the source's version of the assignment to the destination's. Students who were removed at the
@@ -83,6 +91,9 @@ func (a *storedAssignment) combine(source *storedAssignment) {
 	a.Secret = cmp.Or(a.Secret, source.Secret)
 	if source.Changed.After(a.Changed) {
 		a.Changed = source.Changed
+	}
+	if source.Restored.After(a.Restored) {
+		a.Restored = source.Restored
 	}
 	for _, theirs := range source.Students {
 		switch ours := a.Student(theirs.Learner); {

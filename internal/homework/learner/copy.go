@@ -17,6 +17,9 @@ func IDOf(key string) (id ID, ok bool) {
 	return ID(rest), ok
 }
 
+// RecordKey is the inverse of IDOf.
+func RecordKey(id ID) string { return keyOf(id) }
+
 // Membership says what the destination of a copy knows about a learner.
 type Membership int
 
@@ -30,6 +33,8 @@ const (
 // A Copier copies learners from one store to another. Its methods return the errors of records.Store.CopyTo.
 type Copier struct {
 	From, To *Store
+	// FromBackup means that the destination has had every student of the source, even if it has lost their assignment too.
+	FromBackup bool
 	// Membership looks up a learner in an assignment at the destination.
 	Membership func(group string, id ID) (Membership, error)
 }
@@ -62,11 +67,12 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	if membership == Removed {
 		return records.ErrNewer
 	}
+	wasThere := membership == Listed || c.FromBackup && source.Group != ""
 	return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), func(value, destination []byte) ([]byte, error) {
 		if _, err := decode(records.Record{Value: destination}); errors.Is(err, records.ErrDamaged) {
 			destination = nil
 		}
-		if destination != nil || membership != Listed {
+		if destination != nil || !wasThere {
 			return combiner(id)(value, destination)
 		}
 		// The destination has lost its record, which may have had more work than this one.

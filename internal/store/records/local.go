@@ -16,6 +16,7 @@ import (
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/storeerr"
 )
 
@@ -26,8 +27,7 @@ const durableLimit = 2 << 30
 const overhead = 4 << 10
 
 const (
-	// filePrefix keeps a key from becoming a name that Windows reserves, such as "con".
-	filePrefix = "r-"
+	filePrefix = layout.RecordPrefix
 	// tempPrefix marks a file that is being written.
 	tempPrefix = "tmp-"
 )

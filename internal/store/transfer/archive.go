@@ -13,10 +13,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftplayground/internal/store/layout"
 )
 
 // archived are the entries of a data directory that a backup has. The rest, such as the lock and lost+found, isn't data.
-var archived = []string{RecordsDir, ClassesDir, LinksDir, "journals", "quarantine", "served.json"}
+var archived = []string{layout.Records, layout.Classes, layout.Links, layout.Journals, layout.Quarantine, layout.Served}
 
 // ErrEmpty means that a backup has, or would have, nothing to restore.
 var ErrEmpty = errors.New("there are no clusters, classes, links or records")
@@ -25,14 +27,14 @@ var ErrEmpty = errors.New("there are no clusters, classes, links or records")
 type Contents struct{ Clusters, Links, Classes, Records int }
 
 func (c *Contents) add(name string) {
-	switch dir, file := path.Split(name); {
-	case dir == "journals/" && path.Ext(file) == ".jsonl":
+	switch dir, file := path.Dir(name), path.Base(name); {
+	case dir == layout.Journals && path.Ext(file) == layout.JournalSuffix:
 		c.Clusters++
-	case dir == LinksDir+"/" && path.Ext(file) == "":
+	case dir == layout.Links && path.Ext(file) == "":
 		c.Links++
-	case dir == ClassesDir+"/" && path.Ext(file) == ".class":
+	case dir == layout.Classes && path.Ext(file) == layout.ClassSuffix:
 		c.Classes++
-	case dir == RecordsDir+"/" && strings.HasPrefix(file, "r-"):
+	case dir == layout.Records && strings.HasPrefix(file, layout.RecordPrefix):
 		c.Records++
 	}
 }
@@ -44,7 +46,7 @@ func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, damage []Dam
 	compressed := gzip.NewWriter(w)
 	archive := tar.NewWriter(compressed)
 	// The second pass adds the files that appeared during the first, such as the work of a student whom a roster already lists.
-	damage, err = inspect(ctx, dir, 2, func(name string, info fs.FileInfo, content []byte) error {
+	damage, err = inspectFiles(ctx, dir, 2, func(name string, info fs.FileInfo, content []byte) error {
 		c.add(name)
 		// The exact time says when a cluster or link was last used.
 		err := archive.WriteHeader(&tar.Header{Name: name, Size: int64(len(content)), Mode: 0o600, ModTime: info.ModTime(), Format: tar.FormatPAX})
@@ -59,7 +61,7 @@ func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, damage []Dam
 	if err == nil {
 		err = errors.Join(archive.Close(), compressed.Close())
 	}
-	return c, damage, err
+	return c, append(missingFolders(dir), damage...), err
 }
 
 // Unpack extracts an archive from Pack into an empty directory. It fails unless the archive is complete and has something to restore.
@@ -84,7 +86,7 @@ func Unpack(ctx context.Context, r io.Reader, dir string) error {
 			return unreadable(err)
 		}
 		name := path.Clean(header.Name)
-		if header.Typeflag == tar.TypeDir || name == "lock" { // as in an archive from tar
+		if header.Typeflag == tar.TypeDir || name == layout.Lock { // as in an archive from tar
 			continue
 		}
 		if top, _, _ := strings.Cut(name, "/"); header.Typeflag != tar.TypeReg || !filepath.IsLocal(name) || !slices.Contains(archived, top) {

@@ -47,7 +47,11 @@ func TestPackFollowsARunningServer(t *testing.T) {
 }
 
 func TestPackGoesOnAfterAFileThatTheDiskCannotRead(t *testing.T) {
-	dir := changingDir{fstest.MapFS{"links/a": {}, "links/b": {}}, func(name string) error {
+	files := fstest.MapFS{"links/a": {}, "links/b": {}}
+	for _, folder := range storeFolders {
+		files[folder] = &fstest.MapFile{Mode: fs.ModeDir}
+	}
+	dir := changingDir{files, func(name string) error {
 		return map[string]error{"links/a": &fs.PathError{Op: "open", Path: name, Err: syscall.EIO}}[name]
 	}}
 	contents, damage, err := Pack(t.Context(), dir, io.Discard)

@@ -21,10 +21,10 @@ func (c *copier) cluster(ctx context.Context, name string, usedLater bool) (outc
 	case errors.Is(err, journal.ErrUnknown):
 		return skipped, nil
 	case errors.Is(err, journal.ErrQuarantined):
-		c.noteDamage("cluster "+name, setAside)
+		c.noteDamage("cluster "+name, Abandoned, setAside)
 		return skipped, nil
 	case errors.Is(err, journal.ErrDamaged):
-		c.noteDamage("cluster "+name, "is damaged")
+		c.noteDamage("cluster "+name, Corrupt, "is damaged")
 		return damaged, nil
 	case err != nil:
 		return 0, err

@@ -19,6 +19,7 @@ import (
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/records/recordstest"
 	"raftplayground/internal/testkit/quiz"
@@ -170,7 +171,7 @@ func TestCopyRepairsTheDestinationAndReportsTheSource(t *testing.T) {
 			defer store.Close()
 			stores[i] = store
 		}
-		damage := func(i int, key string) { must(t, os.Truncate(filepath.Join(dirs[i], RecordsDir, "r-"+key), 40)) }
+		damage := func(i int, key string) { must(t, os.Truncate(filepath.Join(dirs[i], layout.Records, "r-"+key), 40)) }
 		schools := newSchools(t, stores...)
 		from, to := schools[0], schools[1]
 		ann, _ := from.join("ann", "a")

@@ -30,7 +30,12 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 			otherKeys = append(otherKeys, key)
 		}
 	}
-	learners := learner.Copier{From: learner.NewStore(c.from.Records), To: learner.NewStore(c.to.Records), Membership: c.memberships(ctx)}
+	learners := learner.Copier{
+		From:       learner.NewStore(c.from.Records),
+		To:         learner.NewStore(c.to.Records),
+		FromBackup: c.fromBackup,
+		Membership: c.memberships(ctx),
+	}
 	err = inParallel(ctx, learnerKeys, func(key string) {
 		id, _ := learner.IDOf(key)
 		if err := learners.Copy(ctx, id); !errors.Is(err, learner.ErrForward) {
@@ -53,7 +58,11 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	}
 	err = inParallel(ctx, otherKeys, func(key string) {
 		if id, ok := assignment.IDOf(key); ok {
-			c.countRecord(ctx, counts, key, assignment.Copy(ctx, c.from.Records, c.to.Records, id))
+			restored, err := assignment.Copy(ctx, c.from.Records, c.to.Records, id, c.fromBackup)
+			if restored {
+				c.restoredAssignments.Add(1)
+			}
+			c.countRecord(ctx, counts, key, err)
 		} else {
 			c.countRecord(ctx, counts, key, c.from.Records.CopyTo(ctx, c.to.Records, key, nil))
 		}
@@ -99,7 +108,7 @@ func (c *copier) countRecord(ctx context.Context, counts *Counts, key string, er
 			result = deleted
 		}
 	case errors.Is(err, records.ErrDamaged): // at the source, because a damaged destination is replaced
-		c.noteDamage("record "+key, "is damaged")
+		c.noteDamage("record "+key, Corrupt, "is damaged")
 		result, err = damaged, nil
 	case errors.Is(err, records.ErrNotFound):
 		result, err = skipped, nil

@@ -11,17 +11,11 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"raftplayground/classroom/register"
+	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/records"
 	"raftplayground/session/journal"
 	journals "raftplayground/session/journal/jetstream"
 	"raftplayground/web/moment"
-)
-
-// Subdirectories of a data directory. Package journal has its own.
-const (
-	LinksDir   = "links"
-	ClassesDir = "classes"
-	RecordsDir = "records"
 )
 
 // forever keeps classes from expiring: only the server knows the operator's -keep.
@@ -44,16 +38,17 @@ type Links interface {
 
 // OpenDir opens or creates a data directory. It fails with journal.ErrInUse while a server uses the directory.
 func OpenDir(dir string, log *slog.Logger) (*Store, error) {
+	PrepareDir(dir, log)
 	files, err := journal.OpenFiles(dir, log)
 	if err != nil {
 		return nil, err
 	}
 	s := &Store{Journals: files}
-	if s.Links, err = moment.OpenFiles(filepath.Join(dir, LinksDir), moment.DefaultRoom()); err == nil {
-		s.Records, err = records.OpenDir(filepath.Join(dir, RecordsDir), log)
+	if s.Links, err = moment.OpenFiles(filepath.Join(dir, layout.Links), moment.DefaultRoom()); err == nil {
+		s.Records, err = records.OpenDir(filepath.Join(dir, layout.Records), log)
 	}
 	if err == nil {
-		s.Classes, err = register.Open(filepath.Join(dir, ClassesDir), forever, log)
+		s.Classes, err = register.Open(filepath.Join(dir, layout.Classes), forever, log)
 	}
 	if err != nil {
 		return nil, errors.Join(err, files.Close())

@@ -6,13 +6,13 @@
 package transfer
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"raftplayground/classroom/register"
 	"raftplayground/internal/store/records"
@@ -47,6 +47,7 @@ type Counts struct {
 type Report struct {
 	Clusters, Links, Classes, Records Counts
 	Damaged                           []Damage // at the source, including what is quarantined
+	RestoredAssignments               int      // those that Restore found missing or damaged at the destination
 }
 
 // ErrDamaged means that everything was copied, except for what is damaged at the source.
@@ -57,12 +58,24 @@ const workers = 8
 
 // Copy copies everything from one store to another. It logs each record that fails and continues with the next one,
 // unless a store is unavailable or full. The error is nil only if nothing failed.
-func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err error) {
-	ctx, abort := context.WithCancelCause(ctx)
-	defer abort(nil)
-	c := &copier{from: from, to: to, log: log, abort: abort}
+func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (Report, error) {
+	c := &copier{from: from, to: to, log: log}
+	return c.all(ctx)
+}
+
+// Restore is Copy from a backup. What the destination has lost may have been newer, so the assignments and the students' work that
+// come back are marked for their teachers.
+func Restore(ctx context.Context, backup, to *Store, log *slog.Logger) (Report, error) {
+	c := &copier{from: backup, to: to, log: log, fromBackup: true}
+	return c.all(ctx)
+}
+
+func (c *copier) all(ctx context.Context) (r Report, err error) {
+	ctx, c.abort = context.WithCancelCause(ctx)
+	defer c.abort(nil)
 	defer func() {
-		r.Damaged = slices.SortedFunc(slices.Values(c.damage), func(a, b Damage) int { return cmp.Compare(a.Name, b.Name) })
+		r.RestoredAssignments = int(c.restoredAssignments.Load())
+		r.Damaged = slices.SortedFunc(slices.Values(c.damage), byName)
 	}()
 	// Classes come after clusters, because they refer to them.
 	if err := c.clusters(ctx, &r.Clusters); err != nil {
@@ -87,19 +100,22 @@ func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err
 }
 
 type copier struct {
-	from, to *Store
-	log      *slog.Logger
-	abort    context.CancelCauseFunc
+	from, to   *Store
+	fromBackup bool
+	log        *slog.Logger
+	abort      context.CancelCauseFunc
+
+	restoredAssignments atomic.Int64
 
 	mu       sync.Mutex // also guards the counts
 	failures int        // other than damage at the source
 	damage   []Damage
 }
 
-func (c *copier) noteDamage(name, problem string) {
+func (c *copier) noteDamage(name string, kind Kind, problem string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.damage = append(c.damage, Damage{Name: name, Problem: problem})
+	c.damage = append(c.damage, Damage{Name: name, Kind: kind, Problem: problem})
 }
 
 func (c *copier) clusters(ctx context.Context, counts *Counts) error {
@@ -157,7 +173,7 @@ func (c *copier) classes(ctx context.Context, counts *Counts) error {
 		case errors.Is(err, register.ErrGone):
 			result, err = skipped, nil
 		case errors.Is(err, storeerr.ErrDamaged): // at the source, because a damaged destination is replaced
-			c.noteDamage("class "+name, "is damaged")
+			c.noteDamage("class "+name, Corrupt, "is damaged")
 			result, err = damaged, nil
 		}
 		c.count(counts, slog.String("class", name), result, err)

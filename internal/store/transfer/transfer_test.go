@@ -107,24 +107,24 @@ func TestCopyCanBeRepeated(t *testing.T) {
 		_, err := from.Links.Put(t.Context(), "1.run")
 		must(t, err)
 		copied, same, newer := Counts{Copied: 1}, Counts{Same: 1}, Counts{Newer: 1}
-		wantCopy(t, from, to, Report{copied, copied, copied, copied, nil})
+		wantCopy(t, from, to, Report{copied, copied, copied, copied, nil, 0})
 		wantEqual(t, dump(t, to), dump(t, from))
-		wantCopy(t, from, to, Report{same, same, same, same, nil})
+		wantCopy(t, from, to, Report{same, same, same, same, nil, 0})
 
 		// Later work at the source is added.
 		work(t, from, "2")
 		teach(t, from, 2)
-		wantCopy(t, from, to, Report{copied, same, copied, copied, nil})
+		wantCopy(t, from, to, Report{copied, same, copied, copied, nil, 0})
 		wantEqual(t, dump(t, to), dump(t, from))
 
 		// Work at the destination stays, even if the source's journal has grown longer.
 		work(t, to, "3")
 		teach(t, to, 3)
 		before := dump(t, to)
-		wantCopy(t, from, to, Report{newer, same, newer, newer, nil})
+		wantCopy(t, from, to, Report{newer, same, newer, newer, nil, 0})
 		work(t, from, "4")
 		work(t, from, "5")
-		wantCopy(t, from, to, Report{newer, same, newer, newer, nil})
+		wantCopy(t, from, to, Report{newer, same, newer, newer, nil, 0})
 		wantEqual(t, dump(t, to), before)
 	})
 }
@@ -264,5 +264,5 @@ func TestQuarantinedJournalIsSkipped(t *testing.T) {
 	token, err := from.Journals.Create(t.Context(), "b", []byte(`{}`))
 	must(t, err)
 	must(t, from.Journals.Quarantine(t.Context(), "b", token, "damaged"))
-	wantCopy(t, from, to, Report{Clusters: Counts{Copied: 1, Skipped: 1}, Damaged: []Damage{{Name: "cluster b", Problem: setAside}}})
+	wantCopy(t, from, to, Report{Clusters: Counts{Copied: 1, Skipped: 1}, Damaged: []Damage{{Name: "cluster b", Kind: Abandoned, Problem: setAside}}})
 }
