@@ -78,7 +78,6 @@ func TestClientAddress(t *testing.T) {
 }
 
 func TestSecure(t *testing.T) {
-	proxies := httpx.Proxies(mustProxies(t, "10.0.0.0/8"))
 	for _, c := range []struct {
 		remote, proto string
 		want          bool
@@ -89,29 +88,38 @@ func TestSecure(t *testing.T) {
 		{"10.1.2.3:5000", "https,http", true},
 		{"10.1.2.3:5000", "http, https", false},
 		{"10.1.2.3:5000", "", false},
-		{"192.0.2.1:5000", "https", false},
+		{"192.0.2.1:5000", "https", true}, // a proxy needn't be listed
 	} {
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
 		r.RemoteAddr = c.remote
 		r.Header.Set("X-Forwarded-Proto", c.proto)
-		if got := proxies.IsHTTPS(r); got != c.want {
+		if got := httpx.IsHTTPS(r); got != c.want {
 			t.Errorf("%+v: %t", c, got)
 		}
 	}
 }
 
 func TestURLsBehindTLSProxy(t *testing.T) {
-	s := newSite(t, newDefaultLimits(), Options{TrustedProxies: mustProxies(t, "127.0.0.1, ::1")})
-	secure := []string{"X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.1", "Host", "play.example.org"}
-	if cookie := s.get("/", secure...).Header.Get("Set-Cookie"); !strings.Contains(cookie, "Secure") {
-		t.Errorf("cookie %s", cookie)
-	}
-	made := parse[created](t, s.ask(nil, http.MethodPost, "/api/sessions", "", secure...).body)
-	if made.URL != "https://play.example.org/s/"+made.ID {
-		t.Errorf("url %s", made.URL)
-	}
-	direct := newDefaultSite(t)
-	if cookie := direct.get("/", secure...).Header.Get("Set-Cookie"); strings.Contains(cookie, "Secure") {
-		t.Error("a stranger's X-Forwarded-Proto was believed")
+	headers := []string{"X-Forwarded-Proto", "https", "X-Forwarded-Host", "other.example.org", "Host", "play.example.org"}
+	for name, c := range map[string]struct {
+		options Options
+		want    string
+	}{
+		"no options":     {Options{}, "https://play.example.org"},
+		"a listed proxy": {Options{TrustedProxies: mustProxies(t, "127.0.0.1, ::1")}, "https://play.example.org"},
+		"a public URL":   {Options{URL: "http://given.example.org"}, "http://given.example.org"},
+	} {
+		s := newSite(t, newDefaultLimits(), c.options)
+		if cookie := s.get("/", headers...).Header.Get("Set-Cookie"); !strings.Contains(cookie, "Secure") {
+			t.Errorf("%s: cookie %s", name, cookie)
+		}
+		made := parse[created](t, s.ask(nil, http.MethodPost, "/api/sessions", "", headers...).body)
+		if made.URL != c.want+"/s/"+made.ID {
+			t.Errorf("%s: url %s", name, made.URL)
+		}
+		mayCorrect := strings.Contains(s.get("/lessons", headers...).body, `data-origin="https://play.example.org"`)
+		if mayCorrect != (c.options.URL == "") {
+			t.Errorf("%s: the page may correct its links: %t", name, mayCorrect)
+		}
 	}
 }

@@ -79,7 +79,7 @@ func serverOptions() []option {
 		{"open", "auto", "open a browser on startup: yes, no or auto; auto opens one when you double-click a release build", setOpen},
 		{"allowed-origins", "", "comma-separated list of other origins whose pages may use this server, such as https://course.example.org", setOrigins},
 		{"frame-ancestors", "*", "sites that may embed clusters (/embed), in Content-Security-Policy syntax: *, 'none', or a list such as https://course.example.org https://*.example.edu; the playground's own pages are always allowed", setAncestors},
-		{"trusted-proxies", "", "comma-separated IP addresses or CIDR ranges of your reverse proxies; X-Forwarded-For and X-Forwarded-Proto are ignored from anyone else", setProxies},
+		{"trusted-proxies", "", "comma-separated IP addresses or CIDR ranges of your reverse proxies; X-Forwarded-For is ignored from anyone else", setProxies},
 		{"drain-delay", "0s", "how long to keep serving after SIGTERM while reporting not ready, so that load balancers can react; at most 8s", setDrainDelay},
 		{"lessons", "", "directory with one custom lesson, or one subdirectory per lesson; lessons are added to the built-in ones and reloaded when they change", func(c *config, v string) error { c.lessons = v; return nil }},
 		{"lti", "", "YAML file that lists the course platforms, such as Moodle or Canvas, that may launch assignments and receive grades (LTI 1.3); needs -data or -cluster; off if unset. " + ltiHelp, func(c *config, v string) error { c.web.LTIFile = v; return nil }},

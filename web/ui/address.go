@@ -21,3 +21,16 @@ func baseOf(ctx context.Context) string {
 	base, _ := ctx.Value(baseKey{}).(string)
 	return base
 }
+
+type originKey struct{}
+
+// WithInferredOrigin returns a context in which pages say that their links' origin comes from the request, and not from the operator.
+// Their scripts then correct it if it is wrong: see static/src/wire/origin.ts.
+func WithInferredOrigin(ctx context.Context, origin string) context.Context {
+	return context.WithValue(ctx, originKey{}, origin)
+}
+
+func inferredOrigin(ctx context.Context) string {
+	origin, _ := ctx.Value(originKey{}).(string)
+	return origin
+}

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Proxies are the reverse proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.
+// Proxies are the reverse proxies whose X-Forwarded-For header is trusted.
 type Proxies []netip.Prefix
 
 // Client returns the client's IP address, which is the nearest hop that is not a trusted proxy. Earlier hops are
@@ -48,16 +48,6 @@ func parseHop(hop string) (netip.Addr, bool) {
 func (p Proxies) trusts(address netip.Addr) bool {
 	address = address.WithZone("")
 	return slices.ContainsFunc(p, func(prefix netip.Prefix) bool { return prefix.Contains(address) })
-}
-
-// IsHTTPS reports whether the browser uses TLS, either to this server or to a trusted proxy. In a chain of proxies,
-// the header's first value comes from the proxy that the browser connected to.
-func (p Proxies) IsHTTPS(r *http.Request) bool {
-	if r.TLS != nil {
-		return true
-	}
-	first, _, _ := strings.Cut(r.Header.Get("X-Forwarded-Proto"), ",")
-	return strings.EqualFold(strings.TrimSpace(first), "https") && p.trusts(RemoteIP(r))
 }
 
 // RemoteIP returns the IP address at the other end of the connection, which may belong to a proxy.

@@ -2,6 +2,7 @@ package httpx
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -22,7 +23,6 @@ import (
 type Site struct {
 	URL         string // public origin; if empty, the request's Host is used
 	BasePath    string // empty at the root of the host
-	Proxies     Proxies
 	Version     string
 	FooterLinks []ui.Link
 	Replicated  bool // whether this server is one of several replicas
@@ -32,16 +32,23 @@ type Site struct {
 func (s *Site) Path(path string) string { return s.BasePath + path }
 
 // BaseURL returns the playground's URL as the client sees it, without a trailing slash.
-func (s *Site) BaseURL(r *http.Request) string {
-	origin := s.URL
-	switch {
-	case origin != "":
-	case s.Proxies.IsHTTPS(r):
-		origin = "https://" + r.Host
-	default:
-		origin = "http://" + r.Host
+func (s *Site) BaseURL(r *http.Request) string { return cmp.Or(s.URL, inferOrigin(r)) + s.BasePath }
+
+func inferOrigin(r *http.Request) string {
+	if IsHTTPS(r) {
+		return "https://" + r.Host
 	}
-	return origin + s.BasePath
+	return "http://" + r.Host
+}
+
+// IsHTTPS reports whether the browser uses TLS, either to this server or to a proxy. In a chain of proxies, the header's first
+// value comes from the proxy that the browser connected to.
+//
+// Like Host, the header is accepted from anyone, because a client that forges it only changes its own links and cookies. Never use
+// the result to grant access.
+func IsHTTPS(r *http.Request) bool {
+	first, _, _ := strings.Cut(r.Header.Get("X-Forwarded-Proto"), ",")
+	return r.TLS != nil || strings.EqualFold(strings.TrimSpace(first), "https")
 }
 
 // Redirect sends the browser to one of the playground's paths. The target depends on the visitor, so the redirect is
@@ -76,6 +83,9 @@ type Component interface {
 // "Cache-Control: no-cache" gets an ETag, so that a browser can reuse its copy.
 func (s *Site) Render(w http.ResponseWriter, r *http.Request, status int, page Component) error {
 	ctx := ui.Below(ui.WithLinks(r.Context(), s.FooterLinks), s.BasePath)
+	if s.URL == "" {
+		ctx = ui.WithInferredOrigin(ctx, inferOrigin(r))
+	}
 	if s.Replicated {
 		ctx = ui.WithCluster(ctx)
 	}

@@ -52,7 +52,7 @@ func HideTeacherKey(site *httpx.Site, isOwnOrigin func(*http.Request) bool, onEr
 				// Each class has its own cookie, so that one browser can teach several.
 				http.SetCookie(w, &http.Cookie{
 					Name: httpx.TeachesCookie, Value: key, Path: site.Path(httpx.TeacherPath(key)),
-					MaxAge: int(teacherCookieAge.Seconds()), SameSite: http.SameSiteLaxMode, Secure: site.Proxies.IsHTTPS(r),
+					MaxAge: int(teacherCookieAge.Seconds()), SameSite: http.SameSiteLaxMode, Secure: httpx.IsHTTPS(r),
 				})
 				if !isNamed && redirectToName(site, w, r, key, rest) {
 					return

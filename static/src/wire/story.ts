@@ -3,6 +3,7 @@
 import { address } from "./address";
 import { fetch } from "./fetch";
 import { checked, record, text } from "./json";
+import { withOwnOrigin } from "./origin";
 import type { Micros } from "./protocol";
 
 export const limits = { chapters: 40, title: 80, caption: 240 } as const;
@@ -82,6 +83,7 @@ export async function publish(file: string | Blob, short = false): Promise<Publi
     body: file,
   })
     .then((response) => response.text())
+    .then(withOwnOrigin)
     .catch(() => undefined);
   return checked(answer, record({}, { story: text, url: text, figure: text, detail: text })) ?? {};
 }

@@ -7,6 +7,7 @@ import { parseWays } from "../../class/addresses";
 import type { Way, Ways } from "../../class/addresses";
 import { codeShown } from "../../class/names";
 import { address } from "../../wire/address";
+import { mistakenOrigin } from "../../wire/origin";
 import type { Read } from "../../wire/request";
 import type { Translator } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
@@ -52,10 +53,11 @@ export class CodeDialog extends Dialog {
     const known = typeof this.#ways === "string" ? undefined : this.#ways;
     const shown = known?.ways.find(({ url }) => url === this.#chosen) ?? known?.ways[0] ?? { url: room.url, kind: "" };
     // Why the only address there is leads no phone here, and what to do.
-    const hindered = known?.obstacle && words.first([`ui.class.address.${known.obstacle}`], { example: example(), port: location.port || "80" });
+    const obstacle = mistakenOrigin() === undefined ? known?.obstacle : "mistaken";
+    const hindered = obstacle && words.first([`ui.class.address.${obstacle}`], { example: example(), port: location.port || "80" });
     return html`
       <div class="joining">
-        ${hindered === undefined ? this.#sign(room.code, shown, t) : nothing}
+        ${known?.obstacle === undefined ? this.#sign(room.code, shown, t) : nothing}
         <div>
           ${hindered === undefined ? html`<p>${t("ui.class.join.how")}</p>` : html`<p class="obstacle" role="status">${hindered}</p>`}
           <p class="address">${hostOf(shown)}/class</p>

@@ -2,6 +2,7 @@
 
 import { address } from "../../wire/address";
 import { checked, number, record, text } from "../../wire/json";
+import { withOwnOrigin } from "../../wire/origin";
 import type { Micros } from "../../wire/protocol";
 import { type Published, pageLanguage } from "../../wire/story";
 import type { Model } from "../model";
@@ -15,7 +16,7 @@ const link = record({ at: number, hash: text }, { url: text, viewUrl: text, maxE
 
 /** parseLink reads the server's answer; undefined if it is none. */
 export function parseLink(answer: string | undefined): MomentLink | undefined {
-  return checked(answer, link);
+  return checked(answer && withOwnOrigin(answer), link);
 }
 
 /** Whether there is a link, and the run up to the moment shown is short enough for the server to open it. */
