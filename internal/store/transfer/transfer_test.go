@@ -266,3 +266,8 @@ func TestQuarantinedJournalIsSkipped(t *testing.T) {
 	must(t, from.Journals.Quarantine(t.Context(), "b", token, "damaged"))
 	wantCopy(t, from, to, Report{Clusters: Counts{Copied: 1, Skipped: 1}, Damaged: []Damage{{Name: "cluster b", Kind: Abandoned, Problem: setAside}}})
 }
+
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode().IsRegular()
+}
