@@ -69,6 +69,8 @@ type Culprit struct {
 	Until    raft.Micros `json:"until,omitempty"`    // when it ended; 0 if it lasts, or was a single command
 	Partly   bool        `json:"partly,omitempty"`   // it lasts, but has ended at some of its servers or links
 	Remedies []Remedy    `json:"remedies,omitempty"` // commands that end it, if it lasts
+
+	Requested bool `json:"requested,omitempty"` // it's a membership change that hasn't been committed
 }
 
 // Replay is the run without an answer's culprits. It's the same as the real run before From. From then on, Actions

@@ -1,6 +1,7 @@
 package why_test
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -90,7 +91,36 @@ func TestShortAnswerStatesWhatBearsOnTheQuestionOnce(t *testing.T) {
 			2500 "healAll"`, 3000, change, "S1 was cut off from S2, S3, S4 and S5 until 2.5 s", ""},
 		"one partition after another": {5, `
 			1000 "partition","groups":[["S1"]]
-			2500 "partition","groups":[["S1","S2"]]`, 2510, change, "S1 was cut off .* until 2.5 s", ""},
+			2500 "partition","groups":[["S1","S2"]]`, 2510, change, "S1 was cut off", "until"},
+		"a partition that shrinks": {5, `
+			1000 "partition","groups":[["S1","S2"]]
+			2000 "partition","groups":[["S1"]]`, 3000, change, "S1 and S2 were cut off", "until"},
+		"a removal that was overwritten": {5, `
+			1000 "partition","groups":[["S1","S2"]]
+			1020 "removeServer","server":"S3"
+			2000 "healAll"`, 3000, why.Query{Question: why.Gone, Server: 1, Index: 2}, "asked to remove S3", "removed|removal"},
+		"a demotion that was overwritten": {5, `
+			1000 "partition","groups":[["S1"]]
+			1020 "demote","server":"S2"
+			2000 "healAll"`, 3000, why.Query{Question: why.Gone, Server: 1, Index: 2}, "asked to demote S2", "demoted"},
+		"the newest log has a smaller cluster": {3, `
+			1000 "crash","server":"S2"
+			1100 "removeServer","server":"S2"
+			1500 "crash","server":"S1"
+			1600 "restart","server":"S2"`, 3000, leader, "S3 needs 2 of 2 votes", ""},
+		"a forced recovery": {5, `
+			1000 "crash","server":"S1"
+			1000 "crash","server":"S2"
+			1000 "crash","server":"S3"
+			2000 "force","server":"S4"`, 3000, change, "forced from S4", ""},
+		"a read after all servers restart": {3, `
+			1000 "crash","server":"S1"
+			1010 "crash","server":"S2"
+			1020 "crash","server":"S3"
+			1500 "restart","server":"S1"
+			1500 "restart","server":"S2"
+			1500 "restart","server":"S3"
+			1510 "read","key":"x"`, 3000, why.Query{Question: why.Slow, Operation: 1}, "S1, S2 and S3 were down", ""},
 		"a candidate crashes after deposing the leader": {5, `
 			1000 "transfer","to":"S4"
 			1020 "crash","server":"S4"`, 1120, leader, "S4 is down", ""},
@@ -138,6 +168,24 @@ func TestAdviceForARemovedServerLetsItCatchUp(t *testing.T) {
 		s.follow(a)
 		if status, _ := s.c.StatusOf(2); status.CommitIndex < 2 {
 			t.Errorf("seed %d: S2 is still behind after %s", seed, text(a))
+		}
+	}
+}
+
+func TestLossyServerIsOneFault(t *testing.T) {
+	var script string
+	for _, peer := range []string{"S1", "S3", "S4", "S5"} {
+		script += fmt.Sprintf(`
+			500 "network","from":"S2","to":%q,"loss":0.8
+			500 "network","from":%[1]q,"to":"S2","loss":0.8`, peer)
+	}
+	for seed := range uint64(4) {
+		s := tell(t, 5, func(cfg *sim.Config) { cfg.Seed = seed }, script, 3000)
+		for _, question := range []why.Question{why.Change, why.Changes} {
+			a := s.ask(why.Query{Question: question}, "All of S2's links drop")
+			if all := i18n.For(i18n.English).Answer(&a); strings.ContainsAny(all, "→↔") {
+				t.Errorf("seed %d: a single link is named in %s", seed, all)
+			}
 		}
 	}
 }

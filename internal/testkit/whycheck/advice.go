@@ -190,7 +190,8 @@ func (r *Run) minimal(a *answer, tested *claim) bool {
 			continue
 		}
 		for i, remedy := range c.Remedies[:c.Take] {
-			if i > 0 && remedy.Do == "restart" && c.Remedies[i-1].Server == remedy.Server { // the second half of one repair
+			// A restart completes a crash or a wipe, and the lossy links of a server are one repair too.
+			if i > 0 && (c.Code == "lossy" || remedy.Do == "restart" && c.Remedies[i-1].Server == remedy.Server) {
 				steps[len(steps)-1] = append(steps[len(steps)-1], remedy)
 			} else if steps = append(steps, []command{remedy}); c.Kind == "cause" {
 				repairs++

@@ -36,6 +36,23 @@ var rareRuns = []struct {
 		500 "partition","groups":[["S1"]]
 		510 ` + writeX + `
 		1500 "healAll"`},
+	{aboutChanges, 3000, `
+		200 "network","from":"S1","to":"S2","loss":0.8
+		200 "network","from":"S2","to":"S1","loss":0.8
+		200 "network","from":"S2","to":"S3","loss":0.8
+		200 "network","from":"S3","to":"S2","loss":0.8`},
+	{aboutLeader, 3000, `
+		200 "network","from":"S1","to":"S2","loss":0.8
+		200 "network","from":"S2","to":"S1","loss":0.8
+		200 "network","from":"S2","to":"S3","loss":0.8
+		200 "network","from":"S3","to":"S2","loss":0.8
+		200 "network","from":"S1","to":"S3","loss":0.8
+		200 "network","from":"S3","to":"S1","loss":0.8`},
+	{aboutLeader, 2000, `
+		200 "crash","server":"S2"
+		300 "removeServer","server":"S2"
+		600 "crash","server":"S1"
+		700 "restart","server":"S2"`},
 	{aboutLeader, 1500, `
 		200 "configure","preVote":true
 		500 "cut","from":"S1","to":"S3"

@@ -171,6 +171,10 @@ func (p *present) endedThen(c *culprit) bool {
 	if c.Span == 0 || c.Until == 0 || !slices.Contains([]string{"down", "frozen", "cut", "loss"}, c.Code) {
 		return true
 	}
+	after, _ := p.rerun(p.Config(), c.Until+1, nil, c.Until+1, 0)
+	if slices.ContainsFunc(c.places(), func(place claim) bool { return c.shows(after.Cluster, &place) }) {
+		return false
+	}
 	before, _ := p.rerun(p.Config(), c.Until-1, nil, c.Until-1, 0)
 	return slices.ContainsFunc(p.given, func(a sim.Action) bool { return a.At == c.Until }) &&
 		!slices.ContainsFunc(c.places(), func(place claim) bool { return !c.shows(before.Cluster, &place) })

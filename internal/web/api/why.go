@@ -112,6 +112,7 @@ type answerBody struct {
 	Paused    bool           `json:"paused"`
 	Text      string         `json:"text"`
 	Summary   i18n.Summary   `json:"summary"`
+	Gist      i18n.Gist      `json:"gist"`
 	TimeBar   *i18n.TimeBar  `json:"timeBar,omitempty"`
 	Record    *recordBody    `json:"record,omitempty"`
 	Causes    []causeBody    `json:"causes,omitempty"`
@@ -146,6 +147,7 @@ type claimText struct {
 	Labels []string `json:"labels,omitempty"` // of the links to its events
 	Lead   string   `json:"lead,omitempty"`   // introduces the remedies
 	Deeds  []string `json:"deeds,omitempty"`  // the labels of the remedies
+	Deed   string   `json:"deed,omitempty"`   // one label for all the remedies, if they only make sense together
 }
 
 type reachBody struct {
@@ -157,7 +159,7 @@ func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 	p = p.Of(a.Answer.Algorithm)
 	body := answerBody{
 		Answer: a.Answer, Moment: a.At, Paused: a.Paused, Text: p.Answer(&a.Answer), Summary: p.Summary(&a.Answer),
-		Obstacles: []obstacleBody{}, Reach: []reachBody{},
+		Gist: p.Gist(&a.Answer), Obstacles: []obstacleBody{}, Reach: []reachBody{},
 	}
 	if replay := body.Replay; replay != nil && replay.Actions == nil {
 		replay.Actions = []sim.Action{}
@@ -183,7 +185,7 @@ func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 	}
 	for _, c := range a.Answer.Claims {
 		o := why.Obstacle{Code: c.Code, Facts: c.Facts, Take: c.Take, Remedies: c.Remedies}
-		text := claimText{Text: p.Claim(&c), Labels: labels(c.Events, p), Lead: p.Take(&o), Deeds: deeds(c.Remedies, p)}
+		text := claimText{Text: p.Claim(&c), Labels: labels(c.Events, p), Lead: p.Take(&o), Deeds: deeds(c.Remedies, p), Deed: p.Remedies(&c)}
 		if body.Claims = append(body.Claims, claimBody{c, text}); c.Obstacle {
 			body.Obstacles = append(body.Obstacles, obstacleBody{o, text})
 		}

@@ -77,7 +77,7 @@ func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool)
 		f = q.together(all)
 	}
 	if f = q.dropUnstated(f); f.gone {
-		return f.without, &f.Replay
+		return faults.Unbundle(f.without), &f.Replay
 	}
 	return nil, nil
 }
@@ -125,7 +125,7 @@ func (q *inquiry) calibrate(near, all []*faults.Suspect) bool {
 // forkOf returns the time from which a run without some suspects differs from the real one.
 func (q *inquiry) forkOf(without []*faults.Suspect) raft.Micros {
 	fork := q.Until
-	for _, s := range without {
+	for _, s := range faults.Unbundle(without) {
 		if s.At >= q.earliest {
 			fork = min(fork, s.At)
 		} else { // it's too old to be left out, so it's ended shortly before the symptom
@@ -158,7 +158,9 @@ func (q *inquiry) begin(without []*faults.Suspect, fork raft.Micros, variant int
 		last = q.v.Now
 	}
 	r = q.start(&q.v.Copy, from, last)
-	r.fork, r.without, r.variant = fork, without, variant
+	r.fork = fork
+	r.without = faults.Unbundle(without)
+	r.variant = variant
 	return r, changed
 }
 

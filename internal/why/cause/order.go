@@ -12,9 +12,12 @@ import (
 
 // lineUp returns the suspects that were at work where and when the symptom arose, and the others, likeliest first.
 func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
-	for _, s := range slices.Backward(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until)) {
+	suspects := slices.DeleteFunc(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until), func(s *faults.Suspect) bool {
+		isPremise := q.premise != nil && q.premise(s)
+		return isPremise || q.isTooOld(s) || q.isRepaired(s) || q.isIdleTimer(s)
+	})
+	for _, s := range slices.Backward(faults.Bundle(suspects, len(q.v.Servers), q.Since-q.v.LeadUp())) {
 		switch {
-		case q.isTooOld(s), q.premise != nil && q.premise(s), q.isRepaired(s), q.isIdleTimer(s):
 		case q.isNear(s):
 			near = append(near, s)
 		case !s.Traits().PicksLeader:

@@ -32,6 +32,9 @@ func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspec
 			known = len(l.all)
 		}
 	}
+	for _, s := range l.all {
+		s.Requested = s.Code == "membership" && !h.ChangedMembers(s.Command)
+	}
 	return l.all[:known] // later commands only say when these ended
 }
 

@@ -58,7 +58,7 @@ func Repairs(v *view.View, g *answer.Goal) []Repair {
 			k.standing(&in)
 		}
 	}
-	return in.all
+	return bundleRepairs(in.all, len(v.Servers))
 }
 
 func (in *inventory) add(t tier, blame int, code string, f answer.Facts, commands ...sim.Action) *Repair {

@@ -19,6 +19,7 @@ type Suspect struct {
 	Instant bool              // a single command that nothing ends
 	Undo    []sim.Action      // these end it
 	Reset   func(*sim.Config) // set instead of undo if no command can change it
+	parts   []*Suspect        // what it stands for, if it comes from Bundle
 }
 
 // place identifies what a command changes. The next command for the same place ends the suspect.
@@ -117,6 +118,7 @@ func Merged(suspects []*Suspect) []answer.Culprit {
 			i, firsts, all = len(all), append(firsts, s), append(all, s.Culprit)
 		}
 		c := &all[i]
+		c.Requested = c.Requested || s.Requested
 		c.Servers = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Servers, s.Servers))))
 		c.Links = slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Links, s.Links)), func(a, b [2]raft.NodeID) int { return slices.Compare(a[:], b[:]) }))
 		c.Events = answer.Latest(slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Events, s.Events)), answer.BySeq)))
