@@ -180,3 +180,23 @@ func TestImagesKeepTheLogsWhenTheOnlyWriteIsOverwritten(t *testing.T) {
 		}
 	}
 }
+
+func TestBuiltInStoriesKeepTheirWaits(t *testing.T) {
+	a := newDefaultSite(t).get("/api/story/recording?story=intro-two-leaders")
+	if a.StatusCode != http.StatusOK || strings.Contains(a.body, `"captionAt"`) {
+		t.Errorf("status %d, or the chapters have cues", a.StatusCode)
+	}
+}
+
+func TestAnAnimationSplitsTheCaptionsThatItIsAskedTo(t *testing.T) {
+	s := newDefaultSite(t)
+	const path = "/api/story/film.svg?story=intro-terms&actions="
+	for actions, want := range map[string]bool{"": false, ",10": true, "999,999,999,999": false} {
+		if a := s.get(path + actions); a.StatusCode != http.StatusOK || strings.Contains(a.body, ">S3 freezes<") != want {
+			t.Errorf("actions=%s: status %d, want a split: %t", actions, a.StatusCode, want)
+		}
+	}
+	if a := s.get(path + "-1"); a.StatusCode != http.StatusBadRequest {
+		t.Errorf("a negative length: status %d", a.StatusCode)
+	}
+}

@@ -224,8 +224,12 @@ test("the tabs, the close button and the one primary button stay in place, and a
   await dialog.locator("[data-act=shorten]").click();
   await dialog.locator("[data-act=shorten]").waitFor({ state: "detached" });
   assert.match(await dialog.locator("[name=story]").inputValue(), /story=[a-z2-7]{16}$/);
-  await dialog.locator("[data-act=edit]").press("Tab");
+  await dialog.getByText(words("ui.share.story.open")).press("Tab");
   assert.equal(await dialog.locator("footer .main:focus").count(), 1, "the buttons come before the preview's controls");
+  await v.page.setViewportSize({ width: 390, height: 664 });
+  await dialog.locator(".pane").evaluate((pane) => pane.scrollTo(0, 0));
+  const [shown, edit] = await Promise.all([".pane", "[data-act=edit]"].map((part) => dialog.locator(part).boundingBox()));
+  assert.ok(shown && edit && edit.y + edit.height <= shown.y + shown.height, "a phone shows the editor's button");
   // A laptop at 200% and at 400% zoom.
   for (const [width, height] of [[640, 330], [320, 180]] as const) {
     await v.page.setViewportSize({ width, height });

@@ -89,6 +89,30 @@ test("a tap on the slider opens a chapter, whose caption tells its news, and cli
   assert.equal(seats.size, 1);
 });
 
+test("a chapter starts just before its action, and its caption waits for the picture", async (stage) => {
+  const actions = [
+    { at: 900_000, do: "crash", server: "S3" },
+    { at: 2_000_000, do: "restart", server: "S3" },
+  ];
+  const chapters = [{ until: 300_000 }, { until: 1_400_000 }, { until: 2_100_000, caption: "Back. Caught up." }];
+  const body = JSON.stringify({ story: 2, chapters, scenario: { version: 1, engine: 4, seed: 2, actions } });
+  const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body });
+  const { story } = (await response.json()) as { story: string };
+  const { page } = await stage.visit(urlOf(stage, `/embed?story=${story}`), calm);
+  for (const [step, from, until, text] of [
+    [51, 890_000, 899_999, /^$/],
+    [75, 900_000, 1_399_999, /^S3 crashed\.$/],
+    [100, 1_400_000, 1_400_000, /^S3 crashed\..*leader/],
+    [101, 1_990_000, 1_999_999, /^$/],
+    [125, 2_000_000, 2_099_999, /^Back\. Caught up\.$/],
+  ] as const) {
+    await page.getByRole("slider").fill(String(step));
+    const at = Number(await page.locator("#player").getAttribute("data-at"));
+    assert.ok(from <= at && at <= until, `step ${step} shows ${at}`);
+    assert.match((await page.locator(caption).innerText()).trim(), text);
+  }
+});
+
 test("a link opens a chapter, the switch shows the other ending, and both endings are printed", async (stage) => {
   const { page: outer } = await stage.visit(urlOf(stage, "/story?story=intro-crash#chapter=4&flipped=1"), calm);
   await outer.frameLocator("iframe").locator(caption, { hasText: "its write is lost" }).waitFor();

@@ -66,6 +66,9 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   assert.equal(await stops.count(), 0, "the editor is one click further");
   await dialog.locator("[data-act=edit]").click();
   assert.equal(await stops.count(), 3, "the first election, the write and the crash");
+  await dialog.frameLocator("iframe").locator(caption, { hasText: "is the leader" }).waitFor();
+  await dialog.getByLabel("Caption of chapter 2").click();
+  await dialog.frameLocator("iframe").locator(caption, { hasText: "is committed" }).waitFor();
   await dialog.getByLabel(words("ui.share.stop.every")).check();
   await stops.nth(4).waitFor();
   const times = await stops.evaluateAll((all) => all.map((one) => Number(one.dataset["until"])));

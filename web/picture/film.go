@@ -42,7 +42,7 @@ func FilmContext(ctx context.Context, run *sim.Scenario, from raft.Micros, o Opt
 		return "", err
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, replay, run, moments(turns, from, run.Until, filmFrames), nil, o)
+	reel, err := film(meter, replay, run, moments(turns, from, run.Until), nil, o)
 	if err != nil {
 		return "", err
 	}
@@ -111,7 +111,13 @@ func (r *reel) draw(captions []*caption, starts []float64, broken raft.RuleSet, 
 			return ""
 		}
 		c := &canvas{palette: body.palette}
-		for j, line := range wrap(captions[i].text, captionSize, width-30, captionLines) {
+		var wrapped []string
+		for _, text := range []string{captions[i].text, captions[i].outcome} {
+			if text != "" {
+				wrapped = append(wrapped, wrap(text, captionSize, width-30, captionLines)...)
+			}
+		}
+		for j, line := range wrapped {
 			c.text(width/2, wideRing.Y+wideRing.Height+22+float64(j)*captionLine, captionSize, "middle", c.palette.text, false, line)
 			lines = max(lines, j+1)
 		}
@@ -169,13 +175,13 @@ func turnsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (turns []
 }
 
 // moments returns the times of the frames.
-func moments(turns []raft.Micros, from, until raft.Micros, frames int) []raft.Micros {
+func moments(turns []raft.Micros, from, until raft.Micros) []raft.Micros {
 	type part struct{ from, to raft.Micros }
 	parts := []part{{from, until}}
 	if until-from > filmed {
 		parts = nil
 		for _, at := range turns {
-			if at < from || at > until {
+			if at < from {
 				continue
 			}
 			next := part{max(from, at-aroundTurn), min(until, at+aroundTurn)}
@@ -198,8 +204,8 @@ func moments(turns []raft.Micros, from, until raft.Micros, frames int) []raft.Mi
 		parts, length = []part{{until - filmed, until}}, filmed
 	}
 	var all []raft.Micros
-	for i := range raft.Micros(frames) {
-		at := length * i / raft.Micros(frames)
+	for i := range raft.Micros(filmFrames) {
+		at := length * i / filmFrames
 		for _, p := range parts {
 			if at <= p.to-p.from {
 				all = append(all, p.from+at)

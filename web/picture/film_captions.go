@@ -24,6 +24,8 @@ type caption struct {
 	frame  int // the first one that shows the event, before any are left out
 	weight int
 	text   string
+	// outcome starts on a new line, so that text stays in place when it appears.
+	outcome string
 }
 
 // captionWeight orders events by how much a viewer would miss without their sentence. Events of weight 0 get none.
@@ -74,7 +76,7 @@ func addCaption(told []caption, e *sim.Event, frame int, words Words, meter *bud
 	if sameFrame {
 		told = told[:last]
 	}
-	return append(told, caption{e.At, frame, weight, text})
+	return append(told, caption{at: e.At, frame: frame, weight: weight, text: text})
 }
 
 // chooseCaptions returns the caption of each frame, or nil. If there are too many, the weightiest ones are shown. A caption

@@ -46,13 +46,13 @@ func (r *recorder) summarize(e *sim.Event) {
 			s.first = s.last
 		}
 		s.last = sentence()
-	case clusterfacts.WinsElection(e), e.Kind == sim.Truncated, e.Kind == sim.ViolationFound, e.Kind == sim.Returned && !e.Operation.Workload:
+	case isOutcome(e):
 		s.outcome = sentence()
 	}
 }
 
 // caption returns the first and the last action of the chapter that has just been played, and its outcome.
-func (r *recorder) caption() string {
+func (r *recorder) caption() (actions, outcome string) {
 	s := r.summary
 	if rivals := clusterfacts.SplitVote(r.cluster); rivals != nil {
 		var names []string
@@ -61,5 +61,5 @@ func (r *recorder) caption() string {
 		}
 		s.outcome = r.words.T("ui.picture.splitVote", i18n.A("servers", names))
 	}
-	return strings.Join(slices.DeleteFunc([]string{s.first, s.last, s.outcome}, func(text string) bool { return text == "" }), " ")
+	return strings.TrimSpace(s.first + " " + s.last), s.outcome
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"raftplayground/internal/budget"
 	"raftplayground/paxos"
@@ -40,6 +41,11 @@ type Still struct {
 	Picture, Caption string
 	// Position says how the story's switch is set.
 	Position string
+
+	cue        cue
+	lastAction raft.Micros
+	// actionLength is how many characters of a default caption describe the chapter's actions.
+	actionLength int
 }
 
 // recording is what the player reads: see static/src/views/story/reel.ts.
@@ -59,10 +65,15 @@ type switchRecording struct {
 
 // tape is one run of a story.
 type tape struct {
-	Chapters []Chapter         `json:"chapters"`
+	Chapters []cuedChapter     `json:"chapters"`
 	State    json.RawMessage   `json:"state"` // before the first event
 	Seq      uint64            `json:"seq"`   // of the last event that State includes
 	Events   []json.RawMessage `json:"events"`
+}
+
+type cuedChapter struct {
+	Chapter
+	cue
 }
 
 // Record replays a result of Between within the budget of ctx. It returns the stills, and the JSON that the player reads.
@@ -126,7 +137,7 @@ func (r *recorder) draw() error {
 		if err := r.meter.Err(); err != nil || r.meter.Left() == 0 {
 			return err
 		}
-		view := r.story.View(r.Chapters[i])
+		view := r.story.View(r.story.Chapters[i])
 		view.Outline = outline
 		if i > 0 {
 			view.Earlier = r.states[i-1]
@@ -166,12 +177,13 @@ type recorder struct {
 	actions []sim.Action
 	next    int // the first action that hasn't run
 	summary summary
+	finder  cueFinder
 }
 
 // replay records the events from start on.
 func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micros) (r *recorder, err error) {
 	run := s.Scenario
-	r = &recorder{tape: tape{Chapters: s.Chapters}, story: s, meter: meter, words: words, actions: run.Actions}
+	r = &recorder{story: s, meter: meter, words: words, actions: run.Actions}
 	if r.cluster, err = meter.NewCluster(run.Begin(), r.observe, check.All()); err != nil {
 		return nil, err
 	}
@@ -199,6 +211,7 @@ func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micro
 
 func (r *recorder) play(c Chapter) error {
 	r.summary = summary{}
+	r.finder = cueFinder{previousStop: max(r.story.From, r.cluster.Now())}
 	if err := r.advance(c.Until); err != nil {
 		return err
 	}
@@ -209,7 +222,17 @@ func (r *recorder) play(c Chapter) error {
 	if int(r.story.View(c).Viewer) > len(state.Servers) {
 		return fmt.Errorf(`"show" is %s, but the cluster has only %d servers`, c.Show, len(state.Servers))
 	}
-	r.stills = append(r.stills, Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption())})
+	actions, outcome := r.caption()
+	still := Still{
+		Caption:      cmp.Or(c.Caption.In(r.words), strings.TrimSpace(actions+" "+outcome)),
+		lastAction:   r.finder.lastAction,
+		actionLength: utf8.RuneCountInString(actions),
+	}
+	if !r.story.KeepsWaits {
+		still.cue = r.finder.cue
+	}
+	r.Chapters = append(r.Chapters, cuedChapter{c, still.cue})
+	r.stills = append(r.stills, still)
 	r.states = append(r.states, &state)
 	return nil
 }
@@ -243,5 +266,6 @@ func (r *recorder) observe(e *sim.Event) {
 	r.Events = append(r.Events, line)
 	if e.At >= r.story.From {
 		r.summarize(e)
+		r.finder.observe(e)
 	}
 }

@@ -56,6 +56,9 @@ type Story struct {
 	Switch   *Switch      `json:"switch,omitempty"`
 	Scenario sim.Scenario `json:"scenario"`
 
+	// KeepsWaits is for the stories that come with the program, whose waits and captions were timed on purpose.
+	KeepsWaits bool `json:"-"`
+
 	// unitWarningKey is about the whole file, so showing a shorter range doesn't cause one.
 	unitWarningKey string
 }

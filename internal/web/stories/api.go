@@ -169,16 +169,17 @@ func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	actionLengths, err := parseActionLengths(r.URL.Query().Get("actions"))
+	if err != nil {
+		return err
+	}
 	stills, err := h.recorded(r.Context(), refOf(r), o.Words)
 	if err != nil {
 		return err
 	}
-	key := fmt.Sprintf("film %s %t %t %s", o.Words.Lang(), o.Dark, o.NoLegend, refOf(r))
+	key := fmt.Sprintf("film %s %t %t %v %s", o.Words.Lang(), o.Dark, o.NoLegend, actionLengths, refOf(r))
 	film, err := h.cached(r.Context(), key, refOf(r), func(s story.Story) (*recorded, error) {
-		var chapters []picture.Chapter
-		for i, c := range s.Chapters {
-			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption, View: s.View(c)})
-		}
+		chapters := s.FilmChapters(stills.Stills, actionLengths)
 		run, err := drawing.Truncate(s.Scenario, chapters[len(chapters)-1].Until)
 		if err != nil {
 			return nil, err
@@ -191,4 +192,20 @@ func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	}
 	httpx.Download(w, r, "film.svg")
 	return film.serve(w, r, "image/svg+xml; charset=utf-8")
+}
+
+// parseActionLengths reads a list such as "0,,12" for story.FilmChapters. An empty item stands for an author's own caption.
+func parseActionLengths(list string) (map[int]int, error) {
+	lengths := map[int]int{}
+	for i, item := range strings.SplitN(list, ",", story.MaxChapters) {
+		if item == "" {
+			continue
+		}
+		length, err := strconv.Atoi(item)
+		if err != nil || length < 0 {
+			return nil, httpx.BadParam("actions", list, "a number of characters for each chapter, such as 0,,12")
+		}
+		lengths[i] = length
+	}
+	return lengths, nil
 }

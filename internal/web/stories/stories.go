@@ -62,6 +62,7 @@ func (h *Handlers) Load(ctx context.Context, ref string) (s story.Story, err err
 	}
 	if file := builtIn(ref); file != nil {
 		s, err = story.ParseFile(file)
+		s.KeepsWaits = true
 	} else {
 		s, err = story.Unpack(ctx, ref)
 	}

@@ -91,13 +91,13 @@ export class Player {
 
   #prepare(tape: Tape, from: number, stills: readonly Element[]): Side {
     const reel = new Reel(pastOf(tape), from, tape.chapters);
-    const captions = reel.pages.map(({ caption, opening, until }, i): Caption => {
+    const captions = reel.pages.map(({ caption, captionAt = 0, opening, until }, i): Caption => {
       const own = textIn(caption, pageLanguage())?.replaceAll(" = ", "\u00a0=\u00a0");
       // Where the reader crashes the leader to see what happens, the written caption is the outcome.
       const isOutcome = i > 0 && reel.pages[0]?.isIdle && reel.pages.slice(0, i).every(({ victim }) => victim);
-      if (own && !isOutcome) return { action: own, headline: "", detail: "" };
+      if (own && !isOutcome) return { action: own, actedAt: captionAt, headline: "", detail: "" };
       const generated = captionOf(reel.past, i === 0 ? from : opening + 1, until, this.#words);
-      return own ? { action: generated.action, headline: "", detail: own } : generated;
+      return own ? { ...generated, headline: "", detail: own } : generated;
     });
     for (const [i, caption] of captions.entries()) {
       stills[i]?.querySelector("figcaption span")?.replaceChildren(captionText(caption));
@@ -266,9 +266,11 @@ export class Player {
     this.#box.toggleAttribute("data-loading-live", this.#isLiveLoading);
     this.#box.toggleAttribute("data-playing", this.#isPlaying);
     this.#box.toggleAttribute("data-midway", !this.#waits);
+    const at = this.#side.reel.momentAt(this.#place);
+    this.#box.toggleAttribute("data-before-action", at < (this.#side.captions[this.#place.index]?.actedAt ?? 0));
     // The editor reads these from its preview.
     this.#box.toggleAttribute("data-flipped", this.#isFlipped);
-    this.#box.dataset["at"] = String(this.#side.reel.momentAt(this.#place));
+    this.#box.dataset["at"] = String(at);
     render([this.#live === undefined ? nothing : this.#cluster(this.#live), this.#story()], this.#box);
   }
 

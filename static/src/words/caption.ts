@@ -11,13 +11,15 @@ import { narrate } from "./narration";
 import { settingName } from "./setting-name";
 import { settingValue, storyteller, type ToldLine, type ToldStory } from "./story";
 
-/** The action is true from the start of the chapter, and the rest at its end. Each part may be empty. */
-export type Caption = { readonly action: string; readonly headline: string; readonly detail: string };
+/** The action is true from `actedAt` on, and the rest at the chapter's end. Each text may be empty. */
+export type Caption = Texts & { readonly actedAt: Micros };
+
+type Texts = { readonly action: string; readonly headline: string; readonly detail: string };
 
 /** These headlines only say that something is still in progress. */
 const interim: readonly Headline[] = ["requested", "copying", "behind"];
 
-/** The kinds of turn that a headline about the same leader or requests states by itself. */
+/** The kinds of turn that a headline about the same leader or requests makes needless. */
 const stated: Partial<Record<Headline, RegExp>> = {
   led: /^won(Joint)?$/,
   replaced: /^won(Joint)?$/,
@@ -27,9 +29,12 @@ const stated: Partial<Record<Headline, RegExp>> = {
   stranded: /^stranded/,
   committed: /^committed(Joint)?$/,
   slow: /^committed(Joint)?$/,
-  overwritten: /^overwritten$/,
+  overwritten: /^(overwritten|gaveUp)$/,
   value: /^read/,
 };
+
+/** The kind of line that says all that its headline does, and more. */
+const restating: Partial<Record<Headline, Line["kind"]>> = { caughtUp: "caughtUp", led: "won", unseated: "won" };
 
 export function captionOf(past: Past, from: Micros, until: Micros, words: Translator): Caption {
   const tellAt = (at: Micros): ToldStory => storyteller(words, true)(past, past.reached(at), past.stateAt(at));
@@ -52,8 +57,12 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
     previous && (previous.point?.text === point?.text || (isOld && previous.facts.point?.kind === facts.point?.kind));
   // The story's switch or warning already says that a rule is off.
   const isRuleOff = facts.headline.kind === "ruleOff";
+  // Only the first election needs to explain what a leader is.
+  const isKnown = facts.point?.kind === "leads" && previous?.facts.won !== undefined;
   const detail =
-    (isRepeated || isRuleOff ? news.at(-1) : undefined) ?? results.find((line) => line === point) ?? results.at(-1);
+    (isRepeated || isRuleOff || isKnown ? news.at(-1) : undefined) ??
+    results.find((line) => line === point) ??
+    results.at(-1);
   const line = detail && factOf(detail);
   const isAside = line && (isOld || interim.includes(facts.headline.kind)) && isUnrelated(facts.headline, line);
   const repeatsAction = facts.headline.kind === "requested" && acts.length === 1 && deeds.at(-1)?.requests;
@@ -70,19 +79,26 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const stepDown = turns.some((turn) => turn === change) ? undefined : change;
   const told = (...some: readonly (ToldLine | undefined)[]): string =>
     joined(lines.filter((one) => some.includes(one)).map(({ text }) => text));
+  const briefly = (one: ToldLine): string =>
+    one === stepDown ? words.t("ui.chapters.steppedDown", { server: factOf(one)?.server }) : one.text;
+  const whole = lines.filter((one) => [...untold, stepDown, detail].includes(one));
+  const isRestated = line !== undefined && restating[facts.headline.kind] === line.kind;
+  const lead = isRestated ? "" : headline;
   // The turns are the last to go.
   const count = tally ? words.t("ui.chapters.headline", { title: tally }) : "";
   const versions = [
-    { action, headline, detail: joined([told(...untold, stepDown, detail), count]) },
-    { action, headline, detail: told(...untold, stepDown, detail) },
-    { action, headline, detail: told(...untold, detail) },
+    { action, headline: lead, detail: joined([told(...whole), count]) },
+    { action, headline: lead, detail: told(...whole) },
+    { action, headline: lead, detail: joined(whole.map(briefly)) },
+    { action, headline: lead, detail: told(...untold, detail) },
     { action, headline, detail: told(...untold) },
     { action, headline: "", detail: told(...turns) },
     { action, headline, detail: "" },
     { action: "", headline: "", detail: told(detail) },
   ];
-  const fits = (one: Caption): boolean => captionText(one) !== "" && captionText(one).length <= limits.caption;
-  return versions.find(fits) ?? { action: "", headline, detail: "" };
+  const fits = (one: Texts): boolean => captionText(one) !== "" && captionText(one).length <= limits.caption;
+  const texts = versions.find(fits) ?? { action: "", headline, detail: "" };
+  return { ...texts, actedAt: acts.at(-1)?.event.at ?? 0 };
 }
 
 function states({ kind, leader, result, requests = [] }: Claim<Headline>, turn: Line | undefined): boolean {
@@ -107,6 +123,7 @@ function sentencesOf(deed: Line, past: Past, from: Micros, words: Translator): r
     const changes = deed.changes?.map((one) => settingName(one[0], words) + t("ui.colon") + settingValue(one, words));
     return [t(`ui.chapters.${kind}`, { servers, changes: changes?.join(t("ui.ring.comma")) })];
   }
+  if (kind === "add" || kind === "remove" || kind === "reconfigure") return [t(`ui.story.${kind}`, { servers })];
   if (kind === "drop" && times > 1) return [t("ui.chapters.dropped", { times, servers })];
   if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
     return [t("ui.chapters.timedOut", { servers })];
@@ -120,7 +137,7 @@ function sentencesOf(deed: Line, past: Past, from: Micros, words: Translator): r
   return [narrate(event.kind === "sent" ? (past.event(event.seq - 1) ?? event) : event, words)?.text ?? ""];
 }
 
-export function captionText({ action, headline, detail }: Caption): string {
+export function captionText({ action, headline, detail }: Texts): string {
   return joined([action, headline, detail]);
 }
 

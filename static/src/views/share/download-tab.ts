@@ -6,11 +6,12 @@ import { download } from "../../browser/download-url";
 import { save } from "../../browser/png";
 import { address } from "../../wire/address";
 import { sessionUrl } from "../../wire/request";
-import { filePreviewFragment, type Published, pageLanguage } from "../../wire/story";
+import { filePreviewFragment, pageLanguage } from "../../wire/story";
 import { canEncodeWebm, saveFilm } from "./film-encoders";
 import { type Action, type Host, type Pane, radios } from "./frame";
 import { fileUrl, filmQuery, type Picture, pictureName, pictureUrl, storyUrl, themes } from "./links";
 import { pagePreview, pageTheme } from "./preview";
+import type { Captioned } from "./shared-story";
 import { StepGoals } from "./step-goals";
 import { type Stretch, StretchLine } from "./stretch";
 
@@ -59,8 +60,7 @@ export class DownloadTab {
     this.#goals = new StepGoals();
   }
 
-  /** `captioned` is the story with its captions written out. */
-  pane(host: Host, captioned: Published | undefined): Pane {
+  pane(host: Host, captioned: Captioned | undefined): Pane {
     const { t } = host.model.words;
     const { kind } = this.#chosen;
     const own = kind === "figure" ? figure(host) : kind === "more" ? this.#more(host) : this.#picture(host, captioned);
@@ -74,7 +74,7 @@ export class DownloadTab {
     return { ...own, choices: html`${choice}${own.choices}` };
   }
 
-  #picture(host: Host, captioned: Published | undefined): Pane {
+  #picture(host: Host, captioned: Captioned | undefined): Pane {
     const { t } = host.model.words;
     const isFilm = this.#chosen.kind === "film";
     // The animation has the card's captions, which are in the page's language.
@@ -86,7 +86,7 @@ export class DownloadTab {
       : ["png", "svg"];
     const format = formats.includes(chosen.format) ? chosen.format : isFilm ? "gif" : "png";
     const url = isFilm
-      ? storyUrl("/film.svg", captioned, filmQuery(chosen))
+      ? storyUrl("/film.svg", captioned, `&actions=${captioned?.actions}${filmQuery(chosen)}`)
       : pictureUrl(sessionUrl(host.model.stream), chosen, host.at, this.#range(host));
     const choices = html`
       ${isFilm ? nothing : html`<div class="fields">${this.#pick(host, "picture", t("ui.share.what"), ["stage", "logs", "spacetime"], (one) => t(`ui.share.${one}`))}</div>`}

@@ -25,7 +25,7 @@ import { canOpen, linkPath, type MomentLink, momentOf, parseLink, pictureUrl, st
 import { type FilePreview, filePreview, pagePreview, pageTheme } from "./preview";
 import { reachWarning } from "./reach";
 import { reachNote } from "./reach-note";
-import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft, usefulSwitches } from "./shared-story";
+import { type Captioned, draft, hasFlipped, loadRun, newClassPath, published, publishedWithCaptions, saveDraft, usefulSwitches } from "./shared-story";
 import { type Editor, storySection, titleField } from "./story-section";
 import { stayOnClose } from "./way-back";
 
@@ -54,7 +54,7 @@ export class ShareDialog extends Dialog {
   #isEditing = false;
   /** The story's link, and the one for its animation. They are undefined while a newer one is on its way. */
   #story: Published | undefined;
-  #captioned: Published | undefined;
+  #captioned: Captioned | undefined;
   #switches: readonly string[] | undefined;
   #previewed: string | undefined;
   #publishing: ReturnType<typeof setTimeout> | undefined;
@@ -175,17 +175,24 @@ export class ShareDialog extends Dialog {
     const { field, actions } = isLesson
       ? this.#address(host, "lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`))
       : this.#address(host, "story", t("ui.share.story.link"), story?.url && (this.#short.story ?? story.url), () => this.#shortenStory(model));
+    const notes = html`
+      <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
+      ${reachNote(origin, words, isLesson ? "site" : "file")}
+    `;
+    // On a phone, the notes would push the editor's button out of view. Below an open editor, nobody would see them.
+    const notesComeFirst = isLesson || this.#isEditing;
     const choices = html`
       ${isLesson || !hasStory ? nothing : titleField(editor)}
       ${field}
-      <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
-      ${reachNote(origin, words, isLesson ? "site" : "file")}
-      ${isLesson ? nothing : html`${host.noStory}<p class="row">
+      ${notesComeFirst ? notes : nothing}
+      ${isLesson ? nothing : host.noStory}
+      ${edit}
+      ${hasStory && this.#isEditing ? storySection(editor) : nothing}
+      ${notesComeFirst ? nothing : notes}
+      ${isLesson ? nothing : html`<p class="row">
         ${canPresent ? html`<button class="chip needs-server" type="button" ?disabled=${!story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
         ${open}
       </p>`}
-      ${edit}
-      ${hasStory && this.#isEditing ? storySection(editor) : nothing}
     `;
     const preview = pagePreview(isLesson ? address(`/embed/${lesson.name}?${look()}`) : this.#previewed, words);
     return { choices, preview, actions: isLesson || !reachWarning(origin) ? actions : [figureAction(host), ...actions] };
@@ -248,7 +255,7 @@ export class ShareDialog extends Dialog {
       const bring = document.querySelector<HTMLFormElement>('form[action$="/here"]');
       const fields = Object.fromEntries(new FormData(bring ?? undefined)) as Record<string, string>;
       // The draft goes along to the class's page.
-      saveDraft(bring ? new URL(bring.action).pathname.replace(/\/here$/, "") : address(here().replace("/s/", "/teach/")));
+      saveDraft(bring ? new URL(bring.action).pathname.replace(/\/here$/, "") : newClassPath);
       post(`${bring?.action ?? `${location.pathname}/class`}${presentFragment}${story}`, fields);
     }
   }
@@ -265,6 +272,10 @@ export class ShareDialog extends Dialog {
         saveDraft();
         this.#short.story = undefined;
         this.#publish(typingMs);
+      },
+      preview: (chapter) => {
+        this.#previewed = this.#previewed?.replace(/#.*/, `#${chapterQuery(chapter)}`);
+        this.again();
       },
       previewed: () => {
         const shown = this.querySelector("iframe")?.contentDocument?.getElementById("player")?.dataset;

@@ -4,7 +4,7 @@ import { recall, remember } from "../../browser/storage";
 import { saveShortName, saveVersion } from "../../class/figures";
 import { backfill } from "../../run/backfill";
 import { loadLaterChapters } from "../../run/story/chapters";
-import { address, withKey } from "../../wire/address";
+import { address, here, withKey } from "../../wire/address";
 import { fetch } from "../../wire/fetch";
 import { checked, number, record } from "../../wire/json";
 import type { Read } from "../../wire/request";
@@ -19,6 +19,9 @@ export const draft = new StoryDraft();
 /** The browser stores the drafts of this many runs, newest first. */
 const [draftsKey, maxDrafts] = ["pg-stories", 20];
 type SavedDraft = readonly [key: string, choices: Choices];
+
+/** Stands for the page of a class that is about to start, whose key isn't known yet. */
+export const newClassPath = "/teach";
 
 let seed = "";
 /** A teacher's path stays the same from run to run. */
@@ -70,9 +73,11 @@ function savedDrafts(): readonly SavedDraft[] {
 
 function savedChoices(): Choices | null {
   const key = keyAt(location.pathname);
+  const savedAs = (name: string): Choices | undefined => savedDrafts().find(([one]) => one === name)?.[1];
+  const brought = here().startsWith("/teach/") ? savedAs(keyAt(newClassPath)) : undefined;
   try {
     // Earlier versions stored a draft in its tab.
-    return savedDrafts().find(([one]) => one === key)?.[1] ?? JSON.parse(sessionStorage.getItem(key) ?? "null");
+    return savedAs(key) ?? brought ?? JSON.parse(sessionStorage.getItem(key) ?? "null");
   } catch {
     return null;
   }
@@ -157,7 +162,11 @@ export async function published(words: Translator, short = false): Promise<Publi
   return answer;
 }
 
-/** The same with the card's captions written out, for the animation. */
-export function publishedWithCaptions(): Promise<Published> {
-  return publish(JSON.stringify(draft.file(pageLanguage())));
+/** A story with the card's captions written out. `actions` is the animation's parameter of that name. */
+export type Captioned = Published & { readonly actions: string };
+
+export async function publishedWithCaptions(): Promise<Captioned> {
+  const lang = pageLanguage();
+  const lengths = draft.rows(draft.first).map((row) => draft.first.actionLength(row, lang));
+  return { ...(await publish(JSON.stringify(draft.file(lang)))), actions: lengths.join() };
 }

@@ -48,10 +48,13 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
         const card = storyteller(words, true)(copy, past.reached(until), past.stateAt(until));
         const { headline, won } = card.facts;
         const isOfOther = card.facts.lines.some((line) => line.event.at >= from && isOfOtherRequest(headline, [line]));
+        const isRestated = card.facts.lines.some(
+          ({ kind }, i) => /^(won|caughtUp)$/.test(kind) && caption.detail.includes(card.lines[i]?.text ?? kind),
+        );
         if (caption.headline) assert.ok(caption.headline.startsWith(card.title) && headline.kind !== "ruleOff");
         else if (!["ruleOff", "requested", "copying", "behind"].includes(headline.kind) && !isOfOther) {
           const before = storyteller(words, true)(copy, past.reached(from - 1), past.stateAt(from - 1));
-          assert.equal(card.title, before.title, "a new outcome keeps its headline");
+          assert.ok(isRestated || card.title === before.title, "a new outcome keeps its headline, or says it in full");
         }
         if (won && won.at >= from) assert.ok(captionText(caption).includes(won.server), captionText(caption));
         assert.notEqual(captionText(caption), "");

@@ -13,7 +13,7 @@ import {
   type Text,
   textIn,
 } from "../../wire/story";
-import { captionOf, captionText } from "../../words/caption";
+import { type Caption, captionOf, captionText } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
 import { longestEnding, offeredStops, type Stop } from "./story-stops";
 
@@ -65,7 +65,7 @@ export class DraftSide {
   #offered: readonly Stop[] = [];
   #actions: readonly Micros[] = [];
   #end: Micros = 0;
-  #cardText: (row: Row) => string = () => "";
+  #suggested: (row: Row) => Caption = () => ({ action: "", actedAt: 0, headline: "", detail: "" });
 
   constructor(changes: () => Changes, isWanted: (stop: Stop) => boolean) {
     this.#changes = changes;
@@ -76,11 +76,12 @@ export class DraftSide {
   follow(past: Past, end: Micros, words: Translator): void {
     [this.#offered, this.#end] = [offeredStops(past, end, words), end];
     this.#actions = [past.first, ...chaptersOf(past).map(({ from }) => from)];
-    const texts = new Map<string, string>();
-    this.#cardText = ({ from, until }) => {
+    const captions = new Map<string, Caption>();
+    this.#suggested = ({ from, until }) => {
       const key = `${from} ${until}`;
-      if (!texts.has(key)) texts.set(key, captionText(captionOf(past, from, until, words)));
-      return texts.get(key) ?? "";
+      const caption = captions.get(key) ?? captionOf(past, from, until, words);
+      captions.set(key, caption);
+      return caption;
     };
   }
 
@@ -106,7 +107,12 @@ export class DraftSide {
   }
 
   cardText(row: Row): string {
-    return this.#cardText(row);
+    return captionText(this.#suggested(row));
+  }
+
+  /** How many characters of a suggested caption describe its action. An author's own caption has no such part. */
+  actionLength(row: Row, lang: Language): number | undefined {
+    return textIn(this.editOf(row).caption, lang) ? undefined : [...this.#suggested(row).action].length;
   }
 
   editOf({ until }: Row): Edit {

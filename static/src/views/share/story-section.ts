@@ -22,6 +22,8 @@ export type Editor = {
   readonly hasFlipped: boolean;
   /** The switches that change the run, such as "rule logUpToDate", once the server has tried them. */
   readonly switches: readonly string[] | undefined;
+  /** Takes the preview to a chapter's stop. */
+  readonly preview: (chapter: ChapterLink) => void;
   /** The moment that the preview shows. */
   readonly previewed: () => { readonly at: Micros; readonly isFlipped: boolean } | undefined;
   /** Why a chapter has no link and no image yet. */
@@ -152,7 +154,7 @@ function switchFields({ draft, switches, model: { sections, state, words } }: Ed
 
 function chapters(
   side: DraftSide,
-  { draft, model, changed, unpublished, copyLink, saveImage }: Editor,
+  { draft, model, changed, preview, unpublished, copyLink, saveImage }: Editor,
 ): TemplateResult {
   const { t } = model.words;
   const [rows, lang, isFlipped] = [draft.rows(side), pageLanguage(), side === draft.flipped];
@@ -170,6 +172,10 @@ function chapters(
       side.edit(at, change);
       draft.lastEdited = { side, until };
     };
+    const select = (): void => {
+      draft.lastEdited = { side, until };
+      preview({ index, isFlipped });
+    };
     const remove = (): void => {
       draft.remove(side, until);
       changed();
@@ -185,7 +191,7 @@ function chapters(
           ${options(pictures, show)}
         </select>
         ${rows.length > 1 ? bare(closeIcon, t("ui.share.stop.remove", number), remove) : nothing}
-        <textarea name="caption" rows="2" aria-label=${t("ui.share.caption", number)}
+        <textarea name="caption" rows="2" aria-label=${t("ui.share.caption", number)} @focus=${select}
           placeholder=${side.cardText(row)} .value=${live(typedText(caption, lang, side.cardText(row)))}
           @input=${(event: Event) => edit(until, { caption: retyped(caption, typedIn(event), lang) })}></textarea>
         ${lengthError(typedText(caption, lang), limits.caption, t)}

@@ -137,3 +137,40 @@ test("a story of a removed server says why it unseats the leader", () => {
   const captions = captionsOf(841, [{ at: 1_000_000, do: "removeServer", server: "S5" }], 2_000_000);
   assert.match(captions.join("\n"), /S5 never learned that it was removed/);
 });
+
+test("a stranded write stops once its copy has arrived, and the ending has the step-down", () => {
+  const stranded = { ...write(1_300_000, "S3", "2"), pinned: true };
+  // The client gives up before, with or after the overwrite.
+  for (const at of [2_100_000, 2_112_000, 2_124_000, 2_136_000]) {
+    const actions = [...partition.slice(0, 2), stranded, write(1_700_000, "S2", "3"), { at, do: "healAll" }];
+    const captions = captionsOf(2, actions, 2_500_000).join("\n");
+    assert.match(captions, /x to 2\. S3 can't commit x = 2\. x = 2 is only on S1 and S3\./);
+    assert.match(captions, /healed.* x = 2 was overwritten.* S3 .*stepped down.*$/);
+  }
+});
+
+test("a second election and a server that catches up are each told once", () => {
+  const actions = [
+    { at: 600_000, do: "crash", server: "S3" },
+    { at: 1_400_000, do: "restart", server: "S3" },
+  ];
+  assertTells(captionsOf(2, actions, 1_800_000), [
+    /^S3 is the leader\. Each election/,
+    /^S3 crashed\. S\d became the leader for term 2, with 3 of 5 votes\.$/,
+    /from disk\. S3 had missed some entries, got them from the leader, and caught up\.$/,
+  ]);
+});
+
+test("a membership change names who joins and who leaves", () => {
+  const actions = [
+    { at: 600_000, do: "addServer", server: "S6" },
+    { at: 1_000_000, do: "removeServer", server: "S3" },
+  ];
+  assert.match(captionsOf(2, actions, 1_600_000).join("\n"), /asked to add S6\..*\n.*asked to remove S3\./);
+});
+
+test("a caption that says there is no leader also says who stepped down, and why", () => {
+  const isolate = { at: 600_000, do: "partition", groups: [["S1"]] };
+  const captions = captionsOf(2, [isolate, write(1_000_000, "S3", "1"), { at: 1_400_000, do: "healAll" }], 2_000_000);
+  assert.match(captions.join("\n"), /no working leader\. S3 stepped down\. S1 timed out while/);
+});

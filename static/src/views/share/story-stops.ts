@@ -50,13 +50,19 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
       const next = turns[n + 1]?.turn ?? Infinity;
       if (next <= turn + lag) return [];
       const earliest = Math.min(turn + lag, last);
-      const at = settled(past, earliest, Math.min(turn + longestLag, next - 1, last), words);
+      const latest = Math.min(next - 1, last);
+      const at =
+        kind === "stranded"
+          ? Math.min(copiesArrived(past, earliest), latest)
+          : settled(past, earliest, Math.min(turn + longestLag, latest), words);
       return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
     });
     const setbacks = setbackKinds.flatMap((setback) => lines.find(({ kind }) => kind.startsWith(setback)) ?? []);
-    const marked = [...lines.filter(isPlotTurn), ...setbacks].flatMap(
-      ({ event }) => own.find(({ at }) => at >= event.at) ?? [],
-    );
+    // The caption of an overwrite already says that its client got no confirmation.
+    const isImplied = (line: Line): boolean =>
+      line.kind === "gaveUp" && lines.some((one) => one.kind === "overwritten" && !isOfOtherRequest(line, [one]));
+    const plotTurns = lines.filter((line) => isPlotTurn(line) && !isImplied(line));
+    const marked = [...plotTurns, ...setbacks].flatMap(({ event }) => own.find(({ at }) => at >= event.at) ?? []);
     // While trouble recurs, the card only counts, so a later stop with the same headline says it all.
     const isRetold = ({ at }: Pick<Stop, "at">): boolean =>
       cardAt(at).tally !== undefined && marked.some((one) => one.at > at && headlineAt(one.at) === headlineAt(at));
@@ -85,6 +91,12 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
 function takesAWhile({ event, changes = [] }: Line): boolean {
   const startsLosses = changes.some(([name, value]) => name === "loss" && value !== 0);
   return startsLosses || (event.kind === "workload" && event.reason === "started");
+}
+
+/** Until its copies have arrived or been lost, a stranded write looks like any other. */
+function copiesArrived(past: Past, earliest: Micros): Micros {
+  const copies = past.stateAt(earliest).messages.filter(({ entries }) => entries?.length);
+  return Math.max(earliest, ...copies.map(({ arrives, dies }) => (arrives ?? dies ?? 0) + lag));
 }
 
 /** The first moment at which the messages have landed, unless the card has moved on by then. */

@@ -9,9 +9,12 @@ import { weight } from "../../words/narration";
 import { glyphOf } from "../shared/glyph";
 import { type Leg, legsOf, momentAfter } from "./playback";
 
+/** A chapter with its timing. See cue in internal/export/story/cue.go. */
+type CuedChapter = Chapter & { readonly start?: Micros; readonly captionAt?: Micros };
+
 /** One run of a story. `state` is the state after the event `seq`. */
 export type Tape = {
-  readonly chapters: readonly Chapter[];
+  readonly chapters: readonly CuedChapter[];
   readonly state: State;
   readonly seq: number;
   readonly events: readonly Event[];
@@ -25,7 +28,7 @@ export type Recording = Tape & {
   readonly switch?: Tape & { readonly label: string; readonly isOn: boolean };
 };
 
-export type Page = Chapter & {
+export type Page = CuedChapter & {
   /** The moment just before the chapter. */
   readonly opening: Micros;
   readonly legs: readonly Leg[];
@@ -52,14 +55,15 @@ export class Reel {
   readonly past: Past;
   readonly pages: readonly Page[];
 
-  constructor(past: Past, from: Micros, chapters: readonly Chapter[]) {
+  constructor(past: Past, from: Micros, chapters: readonly CuedChapter[]) {
     this.past = past;
     this.pages = chapters.map((chapter, i) => {
       const opening = chapters[i - 1]?.until ?? Math.max(from - 1, past.first);
-      const legs = legsOf(past, opening, chapter.until);
+      const legs = legsOf(past, chapter.start ?? opening, chapter.until);
       const ms = legs.reduce((sum, leg) => sum + leg.ms, 0);
       const isCalm = notableEvents(past, opening, chapter.until).every(({ kind }) => routine.includes(kind));
-      const [next] = notableEvents(past, chapter.until, chapters[i + 1]?.until ?? chapter.until);
+      const following = chapters[i + 1];
+      const [next] = following ? notableEvents(past, following.start ?? chapter.until, following.until) : [];
       const crashed = next?.kind === "crashed" ? next.server : undefined;
       const victim = past
         .stateAt(chapter.until)
@@ -77,8 +81,8 @@ export class Reel {
   }
 
   momentAt(place: Place): Micros {
-    const { opening, until, legs, ms } = this.page(place);
-    if (place.part === 0) return opening;
+    const { opening, start, until, legs, ms } = this.page(place);
+    if (place.part === 0) return start ?? opening;
     return place.part === 1 ? until : (momentAfter(legs, place.part * ms) ?? until);
   }
 
