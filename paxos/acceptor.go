@@ -3,21 +3,24 @@ package paxos
 // onPrepare handles Prepare: the acceptor promises a ballot, and says what it has accepted (phase 1b).
 func (n *Node) onPrepare(m *Message) {
 	if !n.permits(RulePromiseHigher, m.Ballot > n.promised) {
-		n.trace(Fact{Kind: FactPromise, Peer: m.From, Ballot: m.Ballot, Own: n.promised, Rule: RulePromiseHigher})
-		n.send(&Message{Kind: Promise, To: m.From, Ballot: m.Ballot, Promised: n.promised, Slot: m.Slot, Why: RulePromiseHigher})
+		n.tracePromiseDecision(m, false)
+		n.send(&Message{Kind: Promise, To: m.From, Ballot: m.Ballot, Promised: n.promised, Slot: m.Slot,
+			Why: RulePromiseHigher})
 		return
 	}
-	n.trace(Fact{Kind: FactPromise, Peer: m.From, Ballot: m.Ballot, Own: n.promised, OK: true, Rule: RulePromiseHigher})
+	n.tracePromiseDecision(m, true)
 	n.promise(m.Ballot, m.From)
 	var accepted []Entry
 	if !n.breaks(RuleReportAccepted) {
 		accepted = n.entriesFrom(m.Slot, len(n.slots))
 	}
-	n.sendDurable(RuleDurablePromise, &Message{Kind: Promise, To: m.From, OK: true, Ballot: m.Ballot, Slot: m.Slot, Entries: accepted, Why: RuleReportAccepted})
+	n.sendDurable(RuleDurablePromise, &Message{Kind: Promise, To: m.From, OK: true, Ballot: m.Ballot,
+		Slot: m.Slot, Entries: accepted, Why: RuleReportAccepted})
 	n.resetElectionTimer(None)
 }
 
-// promise stores that no ballot below this one counts any more. A proposer with a lower one gives up.
+// promise records that this server refuses all ballots below b. If its own ballot is lower, it stops proposing.
+// The caller must ensure that b >= n.promised, unless a rule is broken.
 func (n *Node) promise(b Ballot, peer NodeID) {
 	if b == n.promised {
 		return
@@ -25,7 +28,7 @@ func (n *Node) promise(b Ballot, peer NodeID) {
 	from := n.promised
 	n.promised = b
 	n.storage.promised = true
-	n.trace(Fact{Kind: FactBallot, From: from, Ballot: b, Peer: peer})
+	n.traceBallotChange(from, peer)
 	switch {
 	case n.proposer.role == Follower:
 		n.proposer.leader = None
@@ -38,16 +41,18 @@ func (n *Node) promise(b Ballot, peer NodeID) {
 func (n *Node) onAccept(m *Message) {
 	e := m.Entries[0]
 	if !n.permits(RuleAcceptPromised, m.Ballot >= n.promised) {
-		n.trace(Fact{Kind: FactAccept, Peer: m.From, Slot: e.Slot, Ballot: m.Ballot, Own: n.promised, Rule: RuleAcceptPromised})
-		n.send(&Message{Kind: Accepted, To: m.From, Ballot: m.Ballot, Promised: n.promised, Slot: e.Slot, Why: RuleAcceptPromised})
+		n.traceRefusedAccept(m)
+		n.send(&Message{Kind: Accepted, To: m.From, Ballot: m.Ballot, Promised: n.promised, Slot: e.Slot,
+			Why: RuleAcceptPromised})
 		return
 	}
 	n.hear(m.From, m.Ballot)
 	n.accept(e, m.From)
-	n.sendDurable(RuleDurableAccept, &Message{Kind: Accepted, To: m.From, OK: true, Ballot: m.Ballot, Slot: e.Slot, Why: RuleAcceptPromised})
+	n.sendDurable(RuleDurableAccept, &Message{Kind: Accepted, To: m.From, OK: true, Ballot: m.Ballot,
+		Slot: e.Slot, Why: RuleAcceptPromised})
 }
 
-// accept stores a value. A repeated one is stored already: written again each time, it would keep a slow disk busy for ever.
+// accept stores a value. A repeated proposal is not written again, because that could keep a slow disk busy forever.
 func (n *Node) accept(e Entry, peer NodeID) {
 	n.promise(max(n.promised, e.Ballot), peer)
 	before := n.at(e.Slot).Ballot
@@ -55,10 +60,10 @@ func (n *Node) accept(e Entry, peer NodeID) {
 		n.at(e.Slot).Entry = e
 		n.storage.changed(e.Slot)
 	}
-	n.trace(Fact{Kind: FactAccept, Peer: peer, Slot: e.Slot, Ballot: e.Ballot, Own: before, OK: true, Entry: e, Rule: RuleAcceptPromised})
+	n.traceAccepted(&e, before, peer, RuleAcceptPromised)
 }
 
-// hear recognises the distinguished proposer of a ballot: as long as it is heard from, this server prepares none of its own (§2.4).
+// hear recognizes the distinguished proposer of a ballot. While this server keeps hearing from that leader, it starts no ballot of its own (§2.4).
 func (n *Node) hear(leader NodeID, b Ballot) {
 	if b < n.promised {
 		return
@@ -67,7 +72,7 @@ func (n *Node) hear(leader NodeID, b Ballot) {
 	if n.proposer.role == Follower {
 		if n.proposer.leader != leader {
 			n.proposer.leader = leader
-			n.trace(Fact{Kind: FactFollow, Peer: leader, Ballot: b})
+			n.traceFollow(leader, b)
 		}
 		if !n.breaks(RuleOneProposer) {
 			n.resetElectionTimer(leader)

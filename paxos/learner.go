@@ -14,11 +14,12 @@ func (n *Node) learn(e Entry, why Reason, peer NodeID, by []NodeID) {
 		s.Entry = e
 		n.storage.changed(e.Slot)
 	}
-	e, s.chosen = s.Entry, true // what was accepted with a higher ballot is the same value
+	s.chosen = true
+	e = s.Entry // a value accepted with a higher ballot is the same value
 	for n.chosen < Slot(len(n.slots)) && n.slots[n.chosen].chosen {
 		n.chosen++
 	}
-	n.trace(Fact{Kind: FactChosen, Slot: e.Slot, Ballot: e.Ballot, Entry: e, Upto: n.chosen, Reason: why, Peer: peer, Servers: by, Needed: n.majority(), Voters: len(n.servers), Rule: RuleMajorityAccepts})
+	n.traceChosen(&e, why, peer, by, RuleMajorityAccepts)
 	if n.breaks(RuleApplyInOrder) {
 		n.ahead = append(n.ahead, e)
 	}
@@ -46,8 +47,7 @@ func (n *Node) onChosen(m *Message) {
 	}
 }
 
-// onAsk tells a server what is chosen from a slot on. It says nothing of other slots, because this server may lead no more: what the other has
-// accepted with the old ballot need not be chosen.
+// onAsk replies with the chosen values from m.Slot on. The reply leaves Slot at 0, because this server may no longer be the leader: values that the sender accepted with the old ballot may not have been chosen.
 func (n *Node) onAsk(m *Message) {
 	var told []Entry
 	for s := m.Slot; s <= n.chosen && len(told) < maxTold; s++ {

@@ -10,6 +10,12 @@ import (
 )
 
 // Node is a server. It is not safe for concurrent use. Its methods never block. Every input has the current time as a parameter.
+//
+// Invariants, as long as no rule has been broken:
+//   - promised never decreases, and no slot has a higher ballot.
+//   - slots[i] is slot i+1. Once a slot is chosen, its value never changes.
+//   - handed <= chosen <= len(slots), and none of the three ever decreases.
+//   - The heartbeat timer runs only on a leader, and the election timer only on other servers.
 type Node struct {
 	id      NodeID
 	servers []NodeID // all, in order
@@ -23,9 +29,9 @@ type Node struct {
 	slots    []slot // the log: slot 1 is the first element
 
 	// The learner's state.
-	chosen Slot // all slots up to this one are chosen
-	handed Slot // up to here values were returned by Ready
-	ahead  []Entry
+	chosen Slot    // all slots up to this one are chosen
+	handed Slot    // up to here values were returned by Ready
+	ahead  []Entry // chosen values to apply out of order; only with RuleApplyInOrder broken
 
 	proposer proposer
 	storage  storage
@@ -207,10 +213,10 @@ func (n *Node) Log(from Slot) []Entry {
 	return all
 }
 
-// entriesFrom returns what this server has accepted from a slot on, at most so many entries.
-func (n *Node) entriesFrom(from Slot, most int) []Entry {
+// entriesFrom returns up to limit entries that this server has accepted, starting at a slot.
+func (n *Node) entriesFrom(from Slot, limit int) []Entry {
 	var all []Entry
-	for s := max(from, 1); s <= Slot(len(n.slots)) && len(all) < most; s++ {
+	for s := max(from, 1); s <= Slot(len(n.slots)) && len(all) < limit; s++ {
 		if e := n.slots[s-1].Entry; e.Ballot != 0 {
 			all = append(all, e)
 		}
@@ -225,13 +231,13 @@ func (n *Node) others() []NodeID {
 
 func (n *Node) setTimer(t *raft.Alarm, name raft.Timer, wait Micros, leader NodeID) {
 	*t = raft.Alarm{Set: n.now, Deadline: n.now + wait}
-	n.trace(Fact{Kind: FactTimerSet, Timer: name, Deadline: t.Deadline, Peer: leader})
+	n.traceTimerSet(name, t.Deadline, leader)
 }
 
 func (n *Node) stopTimer(t *raft.Alarm, name raft.Timer) {
 	if t.Deadline != raft.Never {
 		*t = raft.Alarm{Set: n.now, Deadline: raft.Never}
-		n.trace(Fact{Kind: FactTimerStopped, Timer: name})
+		n.traceTimerStopped(name)
 	}
 }
 

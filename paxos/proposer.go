@@ -8,7 +8,12 @@ import (
 	"raftplayground/raft/quorum"
 )
 
-// proposer is the state of a server as a proposer. It is in memory alone: a server that starts again prepares a new ballot.
+// proposer is the state of a server as a proposer. It is not stored: after a restart, a server prepares a new ballot.
+//
+// Invariants, as long as no rule has been broken:
+//   - While the server is preparing or leading, ballot is also the highest ballot that it has promised.
+//   - found and open are sorted by slot, with at most one element per slot. Every open slot is below next.
+//   - A leader has promises from a majority, and proposes at most one value per slot.
 type proposer struct {
 	role   Role
 	leader NodeID // of a follower: whom it hears from; None if nobody
@@ -33,7 +38,7 @@ type proposal struct {
 
 // prepare starts phase 1: it takes a ballot above all that this server knows, and asks everybody for a promise (phase 1a).
 func (n *Node) prepare(why Reason) {
-	n.trace(Fact{Kind: FactTimerFired, Timer: raft.ElectionTimer, Waited: n.now - n.electionTimer.Set, Reason: why, Rule: RuleOneProposer})
+	n.traceElectionTimeout(why, RuleOneProposer)
 	b := BallotOf(max(n.promised, n.proposer.ballot).Round()+1, n.id)
 	if n.breaks(RuleOwnBallots) {
 		b = BallotOf(b.Round(), n.servers[0]) // everybody takes the same
@@ -59,7 +64,7 @@ func (n *Node) onPromise(m *Message) {
 		return
 	}
 	if !n.permits(RuleStalePromise, m.Ballot == p.ballot) {
-		n.trace(Fact{Kind: FactIgnored, Peer: m.From, Ballot: m.Ballot, Own: p.ballot, Message: Promise, Rule: RuleStalePromise})
+		n.traceStaleReply(m, 0, RuleStalePromise)
 		return
 	}
 	if !m.OK {
@@ -90,14 +95,13 @@ func (n *Node) countPromise(from NodeID) {
 		return
 	}
 	p.promises = append(p.promises, from)
-	n.trace(Fact{Kind: FactTally, Peer: from, Ballot: p.ballot, OK: true, Servers: p.promises, Needed: n.majority(), Voters: len(n.servers), Rule: RuleMajorityPromises})
+	n.traceTally(from)
 	if n.permits(RuleMajorityPromises, len(p.promises) >= n.majority()) {
 		n.lead()
 	}
 }
 
-// find notes what an acceptor has accepted. Of two values for a slot the one with the higher ballot counts: if a value was chosen, it is
-// that (P2c, §2.2).
+// find records a value that an acceptor has accepted. Of two values for a slot, it keeps the one with the higher ballot, which is the chosen value if there is one (P2c, §2.2).
 func (n *Node) find(e Entry) {
 	p := &n.proposer
 	i, known := search(p.found, e.Slot)
@@ -140,7 +144,7 @@ func (n *Node) propose(e Entry, why Reason, rule Rule) {
 	e.Ballot = p.ballot
 	p.next = max(p.next, e.Slot+1)
 	p.open = append(p.open, proposal{slot: e.Slot})
-	n.trace(Fact{Kind: FactPropose, Slot: e.Slot, Ballot: e.Ballot, Entry: e, Reason: why, Rule: rule})
+	n.traceProposal(&e, why, rule)
 	n.accept(e, n.id)
 	for _, to := range n.others() {
 		n.send(&Message{Kind: Accept, To: to, Ballot: e.Ballot, Slot: e.Slot, Entries: []Entry{e}, Why: rule})
@@ -155,7 +159,7 @@ func (n *Node) onAccepted(m *Message) {
 	switch {
 	case p.role != Leader:
 	case !n.permits(RuleStaleAccepted, m.Ballot == p.ballot):
-		n.trace(Fact{Kind: FactIgnored, Peer: m.From, Ballot: m.Ballot, Own: p.ballot, Slot: m.Slot, Message: Accepted, Rule: RuleStaleAccepted})
+		n.traceStaleReply(m, m.Slot, RuleStaleAccepted)
 	case !m.OK:
 		n.refused(m)
 	case i >= 0:
@@ -180,7 +184,8 @@ func (n *Node) choose(o *proposal) {
 	e := n.at(slot).Entry
 	n.learn(e, ReasonCounted, n.id, by)
 	for _, to := range n.others() {
-		n.send(&Message{Kind: Chosen, To: to, Ballot: n.proposer.ballot, Slot: n.chosen, Entries: []Entry{e}, Why: RuleMajorityAccepts})
+		n.send(&Message{Kind: Chosen, To: to, Ballot: n.proposer.ballot, Slot: n.chosen, Entries: []Entry{e},
+			Why: RuleMajorityAccepts})
 	}
 }
 
@@ -192,7 +197,9 @@ func (n *Node) beat() {
 		n.send(&Message{Kind: Chosen, To: to, Ballot: p.ballot, Slot: n.chosen, Why: RuleOneProposer})
 		for i := range p.open {
 			if o := &p.open[i]; o.repeated && !slices.Contains(o.accepted, to) {
-				n.send(&Message{Kind: Accept, To: to, Ballot: p.ballot, Slot: o.slot, Entries: []Entry{n.at(o.slot).Entry}, Why: RuleOneProposer})
+				entries := []Entry{n.at(o.slot).Entry}
+				n.send(&Message{Kind: Accept, To: to, Ballot: p.ballot, Slot: o.slot, Entries: entries,
+					Why: RuleOneProposer})
 			}
 		}
 	}
@@ -212,9 +219,10 @@ func (n *Node) countOwn() {
 			n.countPromise(n.id)
 		}
 	case Leader:
-		for _, o := range slices.Clone(p.open) { // it may be chosen by that
+		for _, o := range slices.Clone(p.open) { // countAccepted removes chosen proposals from p.open
 			if !slices.Contains(o.accepted, n.id) && (durable(o.slot) || n.breaks(RuleDurableAccept)) {
-				n.countAccepted(&p.open[slices.IndexFunc(p.open, func(other proposal) bool { return other.slot == o.slot })], n.id)
+				i := slices.IndexFunc(p.open, func(other proposal) bool { return other.slot == o.slot })
+				n.countAccepted(&p.open[i], n.id)
 			}
 		}
 	}
@@ -234,7 +242,7 @@ func (n *Node) become(r Role, state proposer, peer NodeID, why Reason, rule Rule
 	was := n.proposer.role
 	state.role = r
 	n.proposer = state
-	n.trace(Fact{Kind: FactRole, FromRole: was, Role: r, Ballot: state.ballot, Peer: peer, Reason: why, Rule: rule, Servers: state.promises, Needed: n.majority(), Voters: len(n.servers)})
+	n.traceRoleChange(was, peer, why, rule)
 }
 
 func (n *Node) majority() int { return quorum.Majority(len(n.servers)) }

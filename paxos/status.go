@@ -81,14 +81,20 @@ func (n *Node) Status() Status {
 func (n *Node) Clone(tracer Tracer) *Node {
 	c := *n
 	c.tracer, c.fact = tracer, Fact{}
-	c.slots, c.ahead = slices.Clone(n.slots), slices.Clone(n.ahead)
+	c.slots = slices.Clone(n.slots)
+	c.ahead = slices.Clone(n.ahead)
 	p := &c.proposer
-	p.promises, p.refusals, p.found, p.open = slices.Clone(p.promises), slices.Clone(p.refusals), slices.Clone(p.found), slices.Clone(p.open)
+	p.promises = slices.Clone(p.promises)
+	p.refusals = slices.Clone(p.refusals)
+	p.found = slices.Clone(p.found)
+	p.open = slices.Clone(p.open)
 	for i := range p.open {
 		p.open[i].accepted = slices.Clone(p.open[i].accepted)
 	}
 	s := &c.storage
-	s.slots, s.writes, s.withheld = slices.Clone(s.slots), slices.Clone(s.writes), slices.Clone(s.withheld)
+	s.slots = slices.Clone(s.slots)
+	s.writes = slices.Clone(s.writes)
+	s.withheld = slices.Clone(s.withheld)
 	c.outbox.messages = slices.Clone(n.outbox.messages)
 	return &c
 }

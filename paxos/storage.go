@@ -7,6 +7,10 @@ import (
 )
 
 // storage implements "stable storage" (§2.5): what an acceptor has promised or accepted is on disk before anybody hears of it.
+//
+// Invariants:
+//   - done <= handedOut, and writes has one element for each write after done.
+//   - withheld is sorted by until, and every message in it waits for a write after done.
 type storage struct {
 	handedOut raft.Seq // the last write returned by Ready
 	done      raft.Seq // all writes up to this one are on disk
@@ -50,7 +54,8 @@ func (s *storage) durable(at Slot) bool {
 	if at == 0 {
 		return !s.promised && len(s.writes) == 0
 	}
-	return !slices.Contains(s.slots, at) && !slices.ContainsFunc(s.writes, func(w write) bool { return slices.Contains(w.slots, at) })
+	includesSlot := func(w write) bool { return slices.Contains(w.slots, at) }
+	return !slices.Contains(s.slots, at) && !slices.ContainsFunc(s.writes, includesSlot)
 }
 
 // save returns everything that has changed since the last call as a single write.

@@ -94,3 +94,138 @@ func (n *Node) trace(f Fact) {
 		n.tracer.TracePaxos(&n.fact)
 	}
 }
+
+// The functions below decide nothing, so package raft/source skips this file. A caller passes the rule as an argument
+// if the page should show that call for the rule.
+
+func (n *Node) traceTimerSet(name raft.Timer, deadline Micros, leader NodeID) {
+	n.trace(Fact{Kind: FactTimerSet, Timer: name, Deadline: deadline, Peer: leader})
+}
+
+func (n *Node) traceTimerStopped(name raft.Timer) {
+	n.trace(Fact{Kind: FactTimerStopped, Timer: name})
+}
+
+// traceElectionTimeout must be called before the timer restarts.
+func (n *Node) traceElectionTimeout(why Reason, rule Rule) {
+	n.trace(Fact{
+		Kind:   FactTimerFired,
+		Timer:  raft.ElectionTimer,
+		Waited: n.now - n.electionTimer.Set,
+		Reason: why,
+		Rule:   rule,
+	})
+}
+
+func (n *Node) traceBallotChange(from Ballot, peer NodeID) {
+	n.trace(Fact{Kind: FactBallot, From: from, Ballot: n.promised, Peer: peer})
+}
+
+func (n *Node) traceRoleChange(was Role, peer NodeID, why Reason, rule Rule) {
+	p := &n.proposer
+	n.trace(Fact{
+		Kind:     FactRole,
+		FromRole: was,
+		Role:     p.role,
+		Ballot:   p.ballot,
+		Peer:     peer,
+		Servers:  p.promises,
+		Needed:   n.majority(),
+		Voters:   len(n.servers),
+		Reason:   why,
+		Rule:     rule,
+	})
+}
+
+func (n *Node) traceFollow(leader NodeID, b Ballot) {
+	n.trace(Fact{Kind: FactFollow, Peer: leader, Ballot: b})
+}
+
+// tracePromiseDecision must be called before the promise is recorded.
+func (n *Node) tracePromiseDecision(m *Message, granted bool) {
+	n.trace(Fact{
+		Kind:   FactPromise,
+		Peer:   m.From,
+		Ballot: m.Ballot,
+		Own:    n.promised,
+		OK:     granted,
+		Rule:   RulePromiseHigher,
+	})
+}
+
+func (n *Node) traceTally(from NodeID) {
+	n.trace(Fact{
+		Kind:    FactTally,
+		Peer:    from,
+		Ballot:  n.proposer.ballot,
+		OK:      true,
+		Servers: n.proposer.promises,
+		Needed:  n.majority(),
+		Voters:  len(n.servers),
+		Rule:    RuleMajorityPromises,
+	})
+}
+
+func (n *Node) traceProposal(e *Entry, why Reason, rule Rule) {
+	n.trace(Fact{
+		Kind:   FactPropose,
+		Slot:   e.Slot,
+		Ballot: e.Ballot,
+		Entry:  *e,
+		Reason: why,
+		Rule:   rule,
+	})
+}
+
+func (n *Node) traceRefusedAccept(m *Message) {
+	n.trace(Fact{
+		Kind:   FactAccept,
+		Peer:   m.From,
+		Slot:   m.Slot,
+		Ballot: m.Ballot,
+		Own:    n.promised,
+		Rule:   RuleAcceptPromised,
+	})
+}
+
+func (n *Node) traceAccepted(e *Entry, previous Ballot, peer NodeID, rule Rule) {
+	n.trace(Fact{
+		Kind:   FactAccept,
+		Peer:   peer,
+		Slot:   e.Slot,
+		Ballot: e.Ballot,
+		Own:    previous,
+		OK:     true,
+		Entry:  *e,
+		Rule:   rule,
+	})
+}
+
+func (n *Node) traceChosen(e *Entry, why Reason, peer NodeID, acceptors []NodeID, rule Rule) {
+	n.trace(Fact{
+		Kind:    FactChosen,
+		Peer:    peer,
+		Slot:    e.Slot,
+		Ballot:  e.Ballot,
+		Entry:   *e,
+		Upto:    n.chosen,
+		Servers: acceptors,
+		Needed:  n.majority(),
+		Voters:  len(n.servers),
+		Reason:  why,
+		Rule:    rule,
+	})
+}
+
+// traceStaleReply reports a reply to an earlier ballot. at is 0 for a Promise, which is not about a single slot.
+func (n *Node) traceStaleReply(m *Message, at Slot, rule Rule) {
+	n.trace(Fact{
+		Kind:    FactIgnored,
+		Message: m.Kind,
+		Peer:    m.From,
+		Ballot:  m.Ballot,
+		Own:     n.proposer.ballot,
+		Slot:    at,
+		Rule:    rule,
+	})
+}

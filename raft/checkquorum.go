@@ -35,7 +35,7 @@ func (n *Node) ignoresWhileLed(m *Message) bool {
 	if n.permits(RuleVoteWhileLed, m.Transfer || !n.hearsLeader()) {
 		return false
 	}
-	n.trace(Fact{Kind: FactIgnored, Peer: m.From, Term: m.Term, Reason: ReasonLed, Rule: RuleVoteWhileLed})
+	n.traceIgnoredCandidate(m)
 	return true
 }
 

@@ -35,8 +35,11 @@ func (c *Conf) Members() []NodeID {
 
 // Equal reports whether two configurations are the same.
 func (c *Conf) Equal(d *Conf) bool {
-	return slices.Equal(c.Voters, d.Voters) && slices.Equal(c.Outgoing, d.Outgoing) &&
-		slices.Equal(c.Learners, d.Learners) && slices.Equal(c.LearnersNext, d.LearnersNext) && c.ManualLeave == d.ManualLeave
+	return slices.Equal(c.Voters, d.Voters) &&
+		slices.Equal(c.Outgoing, d.Outgoing) &&
+		slices.Equal(c.Learners, d.Learners) &&
+		slices.Equal(c.LearnersNext, d.LearnersNext) &&
+		c.ManualLeave == d.ManualLeave
 }
 
 // left returns the configuration that follows a joint one.

@@ -63,6 +63,8 @@
 //	rule_table.go    for each rule its text, its section, and what it prevents
 //	rule_prevents.go which violations each rule prevents
 //	trace.go         reporting what a server does
+//	trace_election.go  the facts reported about timers, terms, roles and votes
+//	trace_log.go     the facts reported about entries, commits and snapshots
 //	status.go        the visible state of a server
 //	digest.go        the state as bytes, for hashes
 //	digest_untimed.go  the same without time and randomness, for exploration

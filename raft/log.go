@@ -5,10 +5,14 @@ import (
 	"sort"
 )
 
-// raftLog contains the entries that are not discarded: entries[i] has index base.index+1+i. These are the ones
-// after the last snapshot, and before them those that CompactKeeping has left. Messages, writes and facts share
-// its slices, so entries are never modified in place: truncate reduces the capacity, so that a later append
-// allocates new memory.
+// raftLog contains the entries that have not been discarded: those after the last snapshot, and any earlier ones
+// that CompactKeeping has left.
+//
+// Invariants:
+//   - entries[i] has index base.index+1+i.
+//   - Terms never decrease along the log, unless a rule has been broken.
+//   - Entries are never modified in place, because messages, writes and facts share the slice. truncate reduces
+//     its capacity, so that a later append allocates new memory.
 type raftLog struct {
 	base    position // the last discarded entry
 	entries []Entry
@@ -102,13 +106,16 @@ func (l *raftLog) lastAtMost(p position) position {
 // restore validates the entries from disk and stores them in the log. They may begin before the end of the
 // snapshot; then the first one is only the position that the others follow.
 func (l *raftLog) restore(found *Restored) error {
-	s, es, currentTerm := found.Snapshot, found.Entries, found.HardState.CurrentTerm
+	s, es := found.Snapshot, found.Entries
+	currentTerm := found.HardState.CurrentTerm
 	if s != nil {
 		l.base = position{s.Index, s.Term}
 		if len(es) > 0 && es[0].Index <= s.Index {
-			last := es[len(es)-1].Index
-			if es[0].Index == 0 || last < s.Index || last-es[0].Index != Index(len(es)-1) || es[s.Index-es[0].Index].Term != s.Term {
-				return fmt.Errorf("%w: entries %d to %d don't include the snapshot's last entry (index %d, term %d)", ErrDisk, es[0].Index, last, s.Index, s.Term)
+			first, last := es[0].Index, es[len(es)-1].Index
+			contiguous := first != 0 && last-first == Index(len(es)-1)
+			if !contiguous || last < s.Index || es[s.Index-first].Term != s.Term {
+				return fmt.Errorf("%w: entries %d to %d don't include the snapshot's last entry (index %d, term %d)",
+					ErrDisk, first, last, s.Index, s.Term)
 			}
 			l.base = position{es[0].Index, es[0].Term}
 			es = es[1:]

@@ -243,7 +243,7 @@ func (n *Node) updateRestingRole() {
 		return
 	}
 	n.role = resting
-	n.trace(Fact{Kind: FactRole, FromRole: was, Role: n.role, Term: n.currentTerm, Reason: ReasonConf, Rule: RuleConfOnAppend})
+	n.traceRoleChange(was, None, ReasonConf, RuleConfOnAppend)
 }
 
 // mayCampaign reports whether this server may start an election: it must be a voter in the configuration in
@@ -265,15 +265,12 @@ func (n *Node) mayCampaign() bool {
 	return false
 }
 
-func (n *Node) traceConf(at *loggedConf, committed bool) {
-	n.trace(Fact{Kind: FactConf, Conf: &at.conf, Index: at.index, Granted: committed, Rule: RuleConfOnAppend})
-}
-
 // syncPeers updates the leader's list of peers to the members of the configuration. Remaining members keep
 // their progress.
 func (n *Node) syncPeers() {
 	l := &n.leader
-	l.voter, l.outgoing = slices.Contains(n.conf.Voters, n.id), slices.Contains(n.conf.Outgoing, n.id)
+	l.voter = slices.Contains(n.conf.Voters, n.id)
+	l.outgoing = slices.Contains(n.conf.Outgoing, n.id)
 	old := l.peers
 	l.peers = make([]progress, 0, len(n.conf.Voters))
 	for _, id := range n.conf.Members() {
@@ -285,7 +282,8 @@ func (n *Node) syncPeers() {
 		if i >= 0 {
 			p = old[i]
 		}
-		p.voter, p.outgoing = slices.Contains(n.conf.Voters, id), slices.Contains(n.conf.Outgoing, id)
+		p.voter = slices.Contains(n.conf.Voters, id)
+		p.outgoing = slices.Contains(n.conf.Outgoing, id)
 		l.peers = append(l.peers, p)
 		if i < 0 {
 			n.traceProgress(&p, NoReason)

@@ -31,10 +31,12 @@ type reads struct {
 }
 
 type pendingRead struct {
-	id    ReadID
-	from  NodeID // None: requested on this server; otherwise the follower that forwarded the read or, on a follower, the leader that it was forwarded to
-	index Index  // set when known
-	round Round  // the round that confirms it
+	id ReadID
+	// from is None for a read that this server will serve. On a leader it can be the follower that forwarded the
+	// read, and on a follower the leader whose reply it waits for.
+	from  NodeID
+	index Index // set when known
+	round Round // the round that confirms it
 	stage readStage
 
 	// For the tracer.
@@ -126,18 +128,27 @@ func (n *Node) confirmRead(read *pendingRead, round Round) {
 	}
 }
 
+// traceRead reports how a read was confirmed, and whether it must still wait for its index to be applied.
 func (n *Node) traceRead(read *pendingRead, round Round) {
-	f := Fact{Kind: FactRead, Index: read.index, OwnIndex: n.lastApplied, Peer: read.from, Rule: n.decisive(RuleReadConfirmed, true), Also: [4]Rule{
-		n.decisive(RuleReadOwnTermFirst, read.early), n.decisive(RuleReadApplied, read.from == None && read.index > n.lastApplied)}}
+	f := Fact{Kind: FactRead, Index: read.index, OwnIndex: n.lastApplied, Peer: read.from}
+	f.Rule = n.decisive(RuleReadConfirmed, true)
+	f.Also[0] = n.decisive(RuleReadOwnTermFirst, read.early)
+	f.Also[1] = n.decisive(RuleReadApplied, read.from == None && read.index > n.lastApplied)
 	switch {
 	case round > 0:
-		f.Match, f.Next, f.Also[2] = Index(round), Index(read.round), n.decisive(RuleReadRoundAfter, true)
+		f.Match = Index(round)
+		f.Next = Index(read.round)
+		f.Also[2] = n.decisive(RuleReadRoundAfter, true)
 	case !read.leased:
 		f.Reason = ReasonUnproven
 	default:
 		span, drift := n.leaseSpan()
-		f.Reason, f.Waited, f.Deadline, f.Span = ReasonLease, n.now-n.leader.rounds.since, span-drift, span
-		f.Also[2], f.Also[3] = n.decisive(RuleLeaseFromSend, true), n.decisive(RuleLeaseDrift, drift > 0)
+		f.Reason = ReasonLease
+		f.Waited = n.now - n.leader.rounds.since
+		f.Deadline = span - drift
+		f.Span = span
+		f.Also[2] = n.decisive(RuleLeaseFromSend, true)
+		f.Also[3] = n.decisive(RuleLeaseDrift, drift > 0)
 	}
 	n.trace(f)
 }
@@ -159,9 +170,11 @@ func (n *Node) readIndexReply(m *Message) {
 			continue
 		}
 		if m.Success {
-			read.stage, read.index, read.from = readConfirmed, m.Index, None
+			read.stage = readConfirmed
+			read.index = m.Index
+			read.from = None
 			if n.lastApplied < m.Index {
-				n.trace(Fact{Kind: FactRead, Index: m.Index, OwnIndex: n.lastApplied, Peer: m.From, Reason: ReasonTold, Rule: n.decisive(RuleReadApplied, true)})
+				n.traceReadWaiting(m, RuleReadApplied)
 			}
 			return
 		}
@@ -186,7 +199,7 @@ func (n *Node) failReads() {
 	})
 }
 
-// servableReads returns the confirmed reads whose index is applied.
+// servableReads moves the confirmed reads whose index is applied to the outbox.
 func (n *Node) servableReads() {
 	n.reads.waiting = slices.DeleteFunc(n.reads.waiting, func(read pendingRead) bool {
 		if read.stage != readConfirmed || !n.permits(RuleReadApplied, read.index <= n.lastApplied) {
@@ -198,6 +211,8 @@ func (n *Node) servableReads() {
 }
 
 // rounds counts a leader's rounds of AppendEntries, and records when the unanswered ones were sent.
+//
+// Invariant: answered <= count, and neither decreases.
 type rounds struct {
 	count    Round
 	wanted   bool     // start one with the next Ready

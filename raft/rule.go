@@ -303,7 +303,9 @@ func (n *Node) report(r Rule, holds bool) {
 	if n.asked == nil {
 		n.asked = &Fact{Kind: FactRule}
 	}
-	n.asked.Rule, n.asked.Holds, n.asked.Broken = r, holds, n.opt.Broken.Has(r)
+	n.asked.Rule = r
+	n.asked.Holds = holds
+	n.asked.Broken = n.opt.Broken.Has(r)
 	n.tracer.Trace(n.asked)
 }
 

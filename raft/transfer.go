@@ -23,7 +23,7 @@ func (n *Node) TransferLeader(now Micros, to NodeID) error {
 		return ErrTarget
 	}
 	n.leader.transfer = transfer{to: to, deadline: n.now + n.opt.ElectionTimeout[0]}
-	n.trace(Fact{Kind: FactTransfer, Peer: to, Reason: ReasonStarted, Rule: RuleTransferStopsProposals})
+	n.traceTransfer(ReasonStarted, RuleTransferStopsProposals)
 	n.transferIfReady()
 	return nil
 }
@@ -40,10 +40,9 @@ func (n *Node) transferIfReady() {
 		return
 	}
 	t.sent = true
-	n.leader.leaseVoid = true
+	n.leader.leaseVoid = true // RuleLeaseVoidAtTransfer
 	n.send(&Message{Kind: TimeoutNow, To: t.to})
-	n.trace(Fact{Kind: FactTransfer, Peer: t.to, Reason: ReasonTold, Rule: RuleTransferToCaughtUp, Broken: p.match != n.log.lastIndex(),
-		Also: [4]Rule{n.decisive(RuleLeaseVoidAtTransfer, n.opt.LeaderLease)}})
+	n.traceTimeoutNowSent(p)
 }
 
 // abortTransfer ends a transfer that has taken too long. The leader accepts commands again.
@@ -52,7 +51,7 @@ func (n *Node) abortTransfer() {
 		n.leader.transfer.deadline = Never
 		return
 	}
-	n.trace(Fact{Kind: FactTransfer, Peer: n.leader.transfer.to, Reason: ReasonAborted, Rule: RuleTransferAborts})
+	n.traceTransfer(ReasonAborted, RuleTransferAborts)
 	n.leader.transfer = transfer{}
 }
 
@@ -69,6 +68,6 @@ func (n *Node) timeoutNow(m *Message) {
 	if m.Term != n.currentTerm || n.role == Leader || !n.permits(RuleOnlyVotersCampaign, n.mayCampaign()) {
 		return
 	}
-	n.trace(Fact{Kind: FactTimerFired, Timer: ElectionTimer, Waited: n.now - n.electionTimer.Set, Reason: ReasonTold, Rule: RuleTransferToCaughtUp, Peer: m.From})
+	n.traceTimeoutNowReceived(m.From, RuleTransferToCaughtUp)
 	n.startElection(true)
 }

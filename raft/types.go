@@ -27,7 +27,7 @@ func (id NodeID) MarshalText() ([]byte, error) { return []byte(id.String()), nil
 func (id *NodeID) UnmarshalText(text []byte) error {
 	number, ok := strings.CutPrefix(string(text), "S")
 	n, err := strconv.ParseUint(number, 10, 64)
-	if !ok || err != nil || n == 0 || number[0] == '0' || number[0] == '+' {
+	if !ok || err != nil || number[0] == '0' {
 		return fmt.Errorf("raft: invalid server name %q; use S1, S2 and so on", text)
 	}
 	*id = NodeID(n)

@@ -78,8 +78,8 @@ func findPlaces() (map[string][]Place, error) {
 	return ordered(found), nil
 }
 
-// withoutClauses are files that define rules and do not use them.
-var withoutClauses = []string{"rule.go", "rule_table.go", "source.go"}
+// withoutClauses are files that define or report rules, and decide nothing.
+var withoutClauses = []string{"rule.go", "rule_table.go", "source.go", "trace.go", "trace_election.go", "trace_log.go"}
 
 // identifiers maps what the rules are called in the code to their names.
 func identifiers[R fmt.Stringer](rules []R) map[string]string {
