@@ -126,8 +126,13 @@ type watcher struct {
 // Clone returns an independent copy.
 func (w *watcher) Clone() sim.Checker {
 	c := *w
-	c.fallen, c.leaders, c.votes = maps.Clone(w.fallen), slices.Clone(w.leaders), maps.Clone(w.votes)
-	c.servers, c.entries, c.committed, c.applied = slices.Clone(w.servers), w.entries.clone(), w.committed.clone(), w.applied.clone()
+	c.fallen = maps.Clone(w.fallen)
+	c.leaders = slices.Clone(w.leaders)
+	c.votes = maps.Clone(w.votes)
+	c.servers = slices.Clone(w.servers)
+	c.entries = w.entries.clone()
+	c.committed = w.committed.clone()
+	c.applied = w.applied.clone()
 	c.chosen = w.chosen.clone()
 	c.confs = slices.Clip(w.confs)
 	for i := range c.servers {

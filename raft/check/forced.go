@@ -10,7 +10,9 @@ import (
 func (w *watcher) beginsAgain(e *sim.Event) *sim.Violation {
 	s := w.shadow(e.Server)
 	w.forced = e.Server
-	s.disk.hard, s.term, s.since = e.Hard, e.Hard.CurrentTerm, since{e.Seq, e.Seq, e.Seq, e.Seq, e.Seq}
+	s.disk.hard = e.Hard
+	s.term = e.Hard.CurrentTerm
+	s.since = since{e.Seq, e.Seq, e.Seq, e.Seq, e.Seq}
 	s.disk.log.append(e.Entries)
 	s.disk.seq, s.log = e.Seq, s.disk.log.clipped()
 	conf := &e.Entries[0]

@@ -284,7 +284,8 @@ func (o *object) giveUp(slot int) {
 	}
 	var kept []world
 	for _, w := range o.worlds {
-		if w = o.unasked(w, slot); !slices.Contains(kept, w) {
+		w = o.unasked(w, slot)
+		if !slices.Contains(kept, w) {
 			kept = append(kept, w)
 		}
 	}

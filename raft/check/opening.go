@@ -52,7 +52,9 @@ func initialValuesOf(cfg sim.Config) initialValues {
 
 // initialChoicesOf is the same for Multi-Paxos: certain are the values chosen for all slots up to the first one that is in doubt.
 func initialChoicesOf(cfg sim.Config) initialValues {
-	machine, certain, settled := cfg.NewMachine(), choicesOn(cfg.Start.Servers), raft.Index(0)
+	machine := cfg.NewMachine()
+	certain := choicesOn(cfg.Start.Servers)
+	settled := raft.Index(0)
 	for c, ok := certain[1]; ok; c, ok = certain[settled+1] {
 		settled++
 		if command, err := kv.Decode(c.data); err == nil && c.kind == raft.Normal {
@@ -77,10 +79,11 @@ func valuesAfter(machine *kv.Store, settled raft.Index, logs [][]raft.Entry) ini
 		for i := range log {
 			e := &log[i]
 			command, err := kv.Decode(e.Data)
-			if err != nil || e.Kind != raft.Normal || command.Op == kv.Register || e.Index <= settled || command.Serial <= done[command.Session] || slices.Contains(o.unsettled, command) {
-				continue
+			isWrite := err == nil && e.Kind == raft.Normal && command.Op != kv.Register
+			isApplied := e.Index <= settled || command.Serial <= done[command.Session]
+			if isWrite && !isApplied && !slices.Contains(o.unsettled, command) {
+				o.unsettled = append(o.unsettled, command)
 			}
-			o.unsettled = append(o.unsettled, command)
 		}
 	}
 	return o

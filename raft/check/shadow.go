@@ -164,7 +164,9 @@ func (w *watcher) follow(e *sim.Event) {
 		s.log.rebase(position{e.Fact.Index, e.Fact.LogTerm})
 		s.log.cut(e.Fact.OwnIndex + 1)
 		s.commit, s.applied = e.Fact.Index, e.Fact.Index
-		s.since.log, s.since.commit, s.since.applied = e.Seq, e.Seq, e.Seq
+		s.since.log = e.Seq
+		s.since.commit = e.Seq
+		s.since.applied = e.Seq
 	case sim.Persisted:
 		if e.Save != nil {
 			s.disk.write(e.Save)

@@ -75,7 +75,8 @@ func (w *Window) trim() {
 		case o.Outcome == "" || o.Returned >= w.part.from:
 			return false
 		case !settled(o.Outcome) && o.Op != kv.Get.String():
-			if open++; open <= w.limit/10 {
+			open++
+			if open <= w.limit/10 {
 				return false
 			}
 			w.unseen = true
@@ -159,11 +160,13 @@ func searchWithin(ctx context.Context, all []porcupine.Operation, work budget.Un
 	model := keyModel
 	model.Step = func(state, input, output any) (bool, any) {
 		s := shares[input.(asked).key]
-		if s.exhausted = s.exhausted || s.left <= 0 || ctx.Err() != nil; s.exhausted {
+		s.exhausted = s.exhausted || s.left <= 0 || ctx.Err() != nil
+		if s.exhausted {
 			return false, state // with no step left to take, porcupine backtracks and ends
 		}
 		ok, next := keyModel.Step(state, input, output)
-		if s.left--; ok {
+		s.left--
+		if ok {
 			s.left -= 12 + s.operations/40 // porcupine remembers the state with one bit for each operation
 		}
 		return ok, next

@@ -49,7 +49,9 @@ func (x *keyIndex) keys(values map[string]string) []string {
 	all, rest := make([]string, 0, len(x.sorted)+len(x.recent)), x.sorted
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(x.recent))) {
 		i, listed := slices.BinarySearch(rest, key)
-		if all, rest = append(all, rest[:i]...), rest[i:]; !listed {
+		all = append(all, rest[:i]...)
+		rest = rest[i:]
+		if !listed {
 			all = append(all, key)
 		}
 	}

@@ -150,7 +150,8 @@ func (s *Store) own() {
 		return
 	}
 	s.borrowed = false
-	if s.values = maps.Clone(s.values); s.values == nil {
+	s.values = maps.Clone(s.values)
+	if s.values == nil {
 		s.values = map[string]string{}
 	}
 	s.sessions = maps.Clone(s.sessions)
@@ -225,7 +226,8 @@ func (s *Store) execute(c Command) Result {
 		}
 	}
 	before := len(s.values)
-	if s.values[c.Key] = c.Value; len(s.values) > before {
+	s.values[c.Key] = c.Value
+	if len(s.values) > before {
 		s.index = s.index.with(c.Key, s.values)
 	}
 	return Result{Value: c.Value}
@@ -315,7 +317,10 @@ func (s *Store) Restore(data []byte) error {
 	if r.err != nil || len(r.rest) > 0 {
 		return fmt.Errorf("%w: %d trailing bytes", ErrData, len(r.rest))
 	}
-	s.values, s.index, s.sessions, s.borrowed = values, indexOf(values), sessions, false
+	s.values = values
+	s.index = indexOf(values)
+	s.sessions = sessions
+	s.borrowed = false
 	return nil
 }
 

@@ -226,13 +226,13 @@ func (x *explorer) steps(w *walker) []Step {
 	return steps
 }
 
-// doubleOf says whether an earlier message under way is the same as the one at a place.
+// doubleOf reports whether the message in flight at an index equals an earlier one.
 func (w *walker) doubleOf(at int) bool {
 	flights := w.c.InFlight()
 	for i := range at {
 		a, b := &flights[i].Raft, &flights[at].Raft
-		if a.Kind == b.Kind && a.From == b.From && a.To == b.To && a.Term == b.Term &&
-			string(a.AppendUntimedDigest(nil)) == string(b.AppendUntimedDigest(nil)) {
+		sameHeader := a.Kind == b.Kind && a.From == b.From && a.To == b.To && a.Term == b.Term
+		if sameHeader && string(a.AppendUntimedDigest(nil)) == string(b.AppendUntimedDigest(nil)) {
 			return true
 		}
 	}

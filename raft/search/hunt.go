@@ -54,7 +54,8 @@ func (h *hunter) hunt(seed uint64) (Find, bool) {
 	if err != nil {
 		return Find{}, false // the ranges are valid
 	}
-	if h.run(p); len(p.Harm()) > 0 {
+	h.run(p)
+	if len(p.Harm()) > 0 {
 		return Find{h.cfg, h.steps, p.Harm()[0], seed}, true
 	}
 	return Find{}, false
@@ -180,10 +181,14 @@ func newHunter(seed uint64, broken []raft.Rule) *hunter {
 	}
 	h.length = int(h.among(30, 60, 100))
 	theme := themes[h.r.Between(0, int64(len(themes)-1))]
-	least, staged := int64(0), stage{}
+	least := int64(0)
+	staged := stage{}
 	for _, r := range broken {
 		if s, ok := stages[r]; ok {
-			theme, h.cfg.Servers, least, staged = s.theme, s.servers, 1, s
+			theme = s.theme
+			h.cfg.Servers = s.servers
+			least = 1
+			staged = s
 			s.set(&h.cfg)
 		}
 	}
@@ -242,7 +247,8 @@ func (h *hunter) among(values ...int64) int64 { return values[h.r.Between(0, int
 
 // next draws a step; it need not be possible.
 func (h *hunter) next() (Step, bool) {
-	if h.left--; h.left <= 0 {
+	h.left--
+	if h.left <= 0 {
 		h.attend()
 	}
 	return h.step(huntVerbs[h.weighed(h.weights[:])])

@@ -31,10 +31,13 @@ func newPaxosHunter(seed uint64, broken []paxos.Rule) *hunter {
 	h.cfg = PaxosConfig(int(h.among(2, 3, 3, 3, 4, 5)), broken...)
 	h.cfg.DiskWrite = raft.Micros(h.among(1_000, 1_000, 25_000))
 	h.length = int(h.among(30, 60, 100))
-	theme, staged := paxosThemes[h.r.Between(0, int64(len(paxosThemes)-1))], stage{}
+	theme := paxosThemes[h.r.Between(0, int64(len(paxosThemes)-1))]
+	staged := stage{}
 	for _, r := range broken {
 		if s, ok := paxosStages[r]; ok {
-			theme, h.cfg.Servers, staged = s.theme, s.servers, s
+			theme = s.theme
+			h.cfg.Servers = s.servers
+			staged = s
 		}
 	}
 	h.draw(theme, 1, staged)

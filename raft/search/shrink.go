@@ -108,7 +108,8 @@ func (f Find) simplify() Find {
 				break
 			}
 			steps := slices.Clone(f.Steps)
-			if change(&steps[i]); steps[i].String() == f.Steps[i].String() {
+			change(&steps[i])
+			if steps[i].String() == f.Steps[i].String() {
 				continue
 			}
 			if simpler, ok := f.try(f.Config, steps); ok {

@@ -151,7 +151,8 @@ func (c *Cluster) doRemoveServer(a *Action) error {
 			return impossible("noMember", a.Server)
 		}
 		out := func(id raft.NodeID) bool { return id == a.Server }
-		conf.Voters, conf.Learners = slices.DeleteFunc(conf.Voters, out), slices.DeleteFunc(conf.Learners, out)
+		conf.Voters = slices.DeleteFunc(conf.Voters, out)
+		conf.Learners = slices.DeleteFunc(conf.Learners, out)
 		return nil
 	})
 }

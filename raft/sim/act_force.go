@@ -6,9 +6,7 @@ import (
 	"raftplayground/raft"
 )
 
-// doForce is the last resort when a majority is lost for good: the server starts a new cluster of which it is the only member, with
-// what is on its disk. All others stop. Their disks belong to the old cluster, so they can only start again once these are wiped.
-// Committed entries that the server lacks are lost, and the command must say that this is meant.
+// doForce is the last resort when a majority is permanently lost: the server starts a new cluster from its own disk, as the only member. All other servers stop. Their disks belong to the old cluster, so they must be wiped before a restart. Committed entries that the server lacks are lost, which the command must confirm with "lose".
 func (c *Cluster) doForce(a *Action) error {
 	s := c.server(a.Server)
 	first := c.committed.firstLackedBy(&s.disk)
@@ -19,7 +17,8 @@ func (c *Cluster) doForce(a *Action) error {
 	if lost > 0 && !a.Lose {
 		return impossible("mayLose", s.id, lost)
 	}
-	term := c.highestTerm() + 1 // in a real system the new cluster has a new id, so that nobody mixes up the entries of the two
+	// A real system gives the new cluster a new ID. Here, a new term keeps the two clusters' entries apart.
+	term := c.highestTerm() + 1
 	for _, other := range c.servers {
 		if other.up() {
 			other.crash()
@@ -27,7 +26,9 @@ func (c *Cluster) doForce(a *Action) error {
 	}
 	c.loseAllBetweenServers()
 	e := c.newFullEvent(Forced)
-	e.Server, e.Lost, e.Former = s.id, lost, map[raft.NodeID]raft.Index{}
+	e.Server = s.id
+	e.Lost = lost
+	e.Former = map[raft.NodeID]raft.Index{}
 	if lost > 0 {
 		e.FromIndex, e.Reason = first, "lost"
 		c.committed.cut(first)
@@ -44,7 +45,9 @@ func (c *Cluster) doForce(a *Action) error {
 	}
 	s.former = 0
 	s.disk.force(s.id, term)
-	e.Hard, e.Entries, e.LastIndex = s.disk.hard, s.disk.after(s.disk.lastIndex()-1), s.disk.lastIndex()
+	e.Hard = s.disk.hard
+	e.Entries = s.disk.after(s.disk.lastIndex() - 1)
+	e.LastIndex = s.disk.lastIndex()
 	c.tell()
 	return s.restart()
 }
@@ -53,7 +56,8 @@ func (c *Cluster) doForce(a *Action) error {
 func (d *disk) force(id raft.NodeID, term raft.Term) {
 	conf := raft.Conf{Voters: []raft.NodeID{id}}
 	d.hard = raft.HardState{CurrentTerm: term}
-	d.entries = append(slices.Clip(d.entries), raft.Entry{Index: d.lastIndex() + 1, Term: term, Kind: raft.ConfEntry, Data: conf.Encode()})
+	entry := raft.Entry{Index: d.lastIndex() + 1, Term: term, Kind: raft.ConfEntry, Data: conf.Encode()}
+	d.entries = append(slices.Clip(d.entries), entry)
 }
 
 // term returns the term of an entry on disk; 0 if it is not there or is hidden by the snapshot.

@@ -7,8 +7,11 @@ import (
 // doManual switches manual mode. In manual mode no message arrives and no timer expires by itself: the user picks each one.
 func (c *Cluster) doManual(a *Action) error {
 	on := a.On != nil && *a.On
-	if on == c.manual {
-		return impossible("manual" + map[bool]string{true: "On", false: "Off"}[on])
+	switch {
+	case on && c.manual:
+		return impossible("manualOn")
+	case !on && !c.manual:
+		return impossible("manualOff")
 	}
 	c.manual = on
 	c.emit(Event{Kind: ManualSet, Reason: onOff(on)})

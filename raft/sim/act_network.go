@@ -121,5 +121,6 @@ func set[T any](field *T, value *T) {
 }
 
 func (c *Cluster) networkEvent(why string, groups [][]raft.NodeID) Event {
-	return Event{Kind: NetworkChanged, Reason: why, Network: &NetworkEvent{Network: c.net.Network, Cuts: c.cuts(), Links: slices.Clone(c.net.links), Groups: groups}}
+	state := &NetworkEvent{Network: c.net.Network, Cuts: c.cuts(), Links: slices.Clone(c.net.links), Groups: groups}
+	return Event{Kind: NetworkChanged, Reason: why, Network: state}
 }

@@ -11,7 +11,10 @@ import (
 func (c *Cluster) doConfigure(a *Action) error {
 	if c.cfg.Algorithm != Raft {
 		others := a.options()
-		others.ElectionTimeout, others.Heartbeat, others.MaxInFlight, others.WaitForDisk = nil, nil, nil, nil
+		others.ElectionTimeout = nil
+		others.Heartbeat = nil
+		others.MaxInFlight = nil
+		others.WaitForDisk = nil
 		if !others.IsZero() {
 			return impossible("raftOnly")
 		}
@@ -52,12 +55,19 @@ func (c *Cluster) setBroken(a *Action, broken bool) error {
 	e := Event{Kind: RuleSet, Reason: reason}
 	was := false
 	if c.cfg.Algorithm == MultiPaxos {
-		e.PaxosRule, was, cfg.BrokenPaxos = p, cfg.BrokenPaxos.Has(p), cfg.BrokenPaxos.Set(p, broken)
+		e.PaxosRule = p
+		was = cfg.BrokenPaxos.Has(p)
+		cfg.BrokenPaxos = cfg.BrokenPaxos.Set(p, broken)
 	} else {
-		e.Rule, was, cfg.Broken = r, cfg.Broken.Has(r), cfg.Broken.Set(r, broken)
+		e.Rule = r
+		was = cfg.Broken.Has(r)
+		cfg.Broken = cfg.Broken.Set(r, broken)
 	}
-	if was == broken {
-		return impossible("rule" + map[bool]string{true: "Broken", false: "Kept"}[broken])
+	switch {
+	case broken && was:
+		return impossible("ruleBroken")
+	case !broken && !was:
+		return impossible("ruleKept")
 	}
 	c.ruleSet(a.Rule, broken)
 	return c.reconfigure(cfg, e)

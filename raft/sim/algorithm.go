@@ -11,7 +11,7 @@ import (
 type Algorithm string
 
 const (
-	Raft       Algorithm = "" // so that runs of Raft need not say it
+	Raft       Algorithm = "" // the default, so that scenarios can omit it
 	MultiPaxos Algorithm = "paxos"
 )
 
@@ -36,5 +36,5 @@ func (a Algorithm) applyRule() (raft.Rule, paxos.Rule) {
 	return raft.RuleApplyCommitted, paxos.NoRule
 }
 
-// raftOnly are the actions that Multi-Paxos does not know here: its servers are always the same, and keep their whole log.
+// raftOnly are the actions that our Multi-Paxos doesn't support, because it has fixed membership and no snapshots.
 var raftOnly = []string{DoTransfer, DoAddServer, DoPromote, DoDemote, DoRemoveServer, DoJoint, DoLeaveJoint, DoForce, DoSnapshot}

@@ -2,7 +2,7 @@ package sim
 
 import "raftplayground/raft"
 
-// entrySize is what an entry takes in addition to its data.
+// entrySize is the size of an entry in bytes, without its data.
 const entrySize = 48
 
 // Backlog returns the bytes of entries and snapshots that are in flight, wait for a disk, or wait for a frozen server. Copies
@@ -10,7 +10,8 @@ const entrySize = 48
 func (c *Cluster) Backlog() int {
 	bytes := c.net.backlog
 	for _, s := range c.servers {
-		if bytes += s.disk.backlog; s.stall != nil {
+		bytes += s.disk.backlog
+		if s.stall != nil {
 			bytes += s.stall.backlog
 		}
 	}

@@ -13,14 +13,12 @@ const (
 	fastest        = trueRate * 2
 )
 
-// clock is a server's own clock. At cluster time since it showed shown plus frac millionths of a microsecond, and since then it
-// has run at rate. The server's node sees only this clock; events and states use cluster time. All values are integers, so
-// changing the rate never loses precision.
+// clock is a server's own clock. The server's node sees only this clock; events and states use cluster time. All values are integers, so changing the rate never loses precision.
 type clock struct {
-	rate  int64
-	since raft.Micros
-	shown raft.Micros
-	frac  int64
+	rate  int64       // in parts per million
+	since raft.Micros // the cluster time at which the rate was set
+	shown raft.Micros // the clock's reading at that time
+	frac  int64       // the rest of that reading, in millionths of a microsecond
 }
 
 // exact returns a clock that shows cluster time.

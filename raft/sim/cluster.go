@@ -12,6 +12,11 @@ import (
 )
 
 // Cluster is a running simulation.
+//
+// Invariants:
+//   - now never decreases, and events are numbered consecutively from 1.
+//   - servers[i] has ID i+1, and so does clients[i]. Neither list shrinks: removed servers stay in it.
+//   - All randomness derives from random, so the order in which numbers are drawn determines the run.
 type Cluster struct {
 	initial Config // the initial configuration
 	cfg     Config // the current configuration
@@ -190,7 +195,8 @@ func (c *Cluster) Do(a Action) error {
 	}
 	c.acting = true
 	err = v.apply(c, c.action)
-	if c.acting = false; err != nil {
+	c.acting = false
+	if err != nil {
 		return err
 	}
 	c.RunUntil(c.now)
@@ -251,7 +257,7 @@ func (c *Cluster) emit(e Event) {
 	c.tell()
 }
 
-// newFullEvent returns an empty event, to be filled in and passed on by tell. Unlike emit it needs no copy.
+// newFullEvent returns an empty event for the caller to fill in before it calls publish. Unlike emit, it copies nothing.
 func (c *Cluster) newFullEvent(k Kind) *Event {
 	e := c.newEvent(k)
 	c.eventIsFull = true
@@ -265,7 +271,14 @@ func (c *Cluster) newEvent(k Kind) *Event {
 	if c.eventIsFull {
 		*e, c.eventIsFull = Event{}, false
 	}
-	e.Kind, e.Server, e.Rule, e.PaxosRule, e.Also, e.Reason, e.Fact, e.Message = k, raft.None, raft.NoRule, paxos.NoRule, [4]raft.Rule{}, "", nil, nil
+	e.Kind = k
+	e.Server = raft.None
+	e.Rule = raft.NoRule
+	e.PaxosRule = paxos.NoRule
+	e.Also = [4]raft.Rule{}
+	e.Reason = ""
+	e.Fact = nil
+	e.Message = nil
 	return e
 }
 
@@ -275,7 +288,9 @@ func (c *Cluster) tell() {
 	c.seq++
 	e.Seq, e.At = c.seq, c.now
 	if c.acting {
-		e.Action, c.acting, c.eventIsFull = c.action, false, true
+		e.Action = c.action
+		c.acting = false
+		c.eventIsFull = true
 	}
 	if c.judged[e.Kind] {
 		c.judge(e)
@@ -335,14 +350,20 @@ type machine struct {
 // copyTo copies all but the checkers. place returns memory for the copy of a server, by its position.
 func (c *Cluster) copyTo(d *Cluster, observe func(*Event), place func(int) *machine) {
 	*d = *c
-	d.observe, d.guards, d.event, d.action, d.checkers = observe, nil, Event{}, nil, nil
+	d.observe = observe
+	d.guards = nil
+	d.event = Event{}
+	d.action = nil
+	d.checkers = nil
 	d.queue = c.queue.clone()
 	d.held = slices.Clone(c.held)
 	d.net = c.net.clone()
 	d.committed.runs = slices.Clip(c.committed.runs)
 	d.ops.recent = slices.Clone(c.ops.recent)
 	d.line = slices.Clone(c.line)
-	d.violations, d.violationEvents, d.grounds = slices.Clone(c.violations), slices.Clone(c.violationEvents), slices.Clone(c.grounds)
+	d.violations = slices.Clone(c.violations)
+	d.violationEvents = slices.Clone(c.violationEvents)
+	d.grounds = slices.Clone(c.grounds)
 	d.clients = nil
 	for _, cl := range c.clients {
 		copied := *cl

@@ -39,7 +39,7 @@ func (d *disk) found() raft.Restored {
 	return raft.Restored{HardState: d.hard, Snapshot: d.snapshot, Entries: slices.Clone(d.entries), AnyTerms: true}
 }
 
-// manyWrites is more than wait for a disk that keeps up.
+// manyWrites is the number of pending writes above which a disk is clearly falling behind.
 const manyWrites = 64
 
 // begin starts a write. It completes after all earlier writes and its own duration.
@@ -149,7 +149,11 @@ func (d *disk) compare(snapshot *raft.Snapshot, log []raft.Entry) (lost int, fro
 		base = snapshot.Index
 	}
 	same := 0
-	for same < len(log) && log[same].Index <= d.lastIndex() && log[same].Index > d.base() && d.entries[log[same].Index-d.base()-1].Term == log[same].Term {
+	for _, e := range log {
+		onDisk := e.Index > d.base() && e.Index <= d.lastIndex()
+		if !onDisk || d.term(e.Index) != e.Term {
+			break
+		}
 		same++
 	}
 	if base != d.base() {
@@ -160,6 +164,8 @@ func (d *disk) compare(snapshot *raft.Snapshot, log []raft.Entry) (lost int, fro
 
 func (d *disk) clone() disk {
 	c := *d
-	c.entries, c.writes, c.done = d.entries[:len(d.entries):len(d.entries)], slices.Clone(d.writes), raft.Save{}
+	c.entries = d.entries[:len(d.entries):len(d.entries)]
+	c.writes = slices.Clone(d.writes)
+	c.done = raft.Save{}
 	return c
 }

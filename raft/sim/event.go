@@ -61,7 +61,7 @@ const (
 	ViolationFound
 	GoalFound
 
-	// Of Multi-Paxos. What it has in common with Raft are the kinds above.
+	// Only in Multi-Paxos, which also uses the kinds above.
 	Promised
 	Proposed
 	Accepted

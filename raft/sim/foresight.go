@@ -2,7 +2,7 @@ package sim
 
 import "raftplayground/raft/random"
 
-// Foresight shows what happens next in a cluster, without its checkers. Its memory is used again for each look.
+// Foresight previews what happens next in a cluster, without its checkers. It reuses its memory for each preview.
 type Foresight struct {
 	cluster  Cluster
 	machines [MaxServers]machine
@@ -23,7 +23,7 @@ func (f *Foresight) Vary(variant int) {
 	f.cluster.random ^= random.Source(variant) * 0x2545f4914f6cdd1d
 }
 
-// Forget ends the look.
+// Forget discards the copy.
 func (f *Foresight) Forget() {
 	spare := f.cluster.net.spare
 	for _, m := range spare {

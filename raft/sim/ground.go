@@ -77,25 +77,27 @@ func (c *Cluster) ruleSet(name string, broken bool) {
 // promisesApart records whether leases are reliable. They rely on the clocks and on the options of all servers.
 func (c *Cluster) promisesApart() {
 	c.clocksApart()
-	shortest, longest, without := raft.Never, raft.Micros(0), false
+	shortest := raft.Never    // the lowest election timeout of any server
+	longest := raft.Micros(0) // the longest lease
+	someWithoutLease := false
 	for _, s := range c.servers {
 		settings := s.settings()
 		shortest = min(shortest, settings.ElectionTimeout[0])
 		if settings.LeaderLease {
 			longest = max(longest, settings.ElectionTimeout[0])
 		} else {
-			without = true
+			someWithoutLease = true
 		}
 	}
-	c.goesWithout(GroundOptions, longest > 0 && (without || shortest < longest))
+	c.goesWithout(GroundOptions, longest > 0 && (someWithoutLease || shortest < longest))
 }
 
-// clocksApart records whether the clocks keep to what leases assume: the fastest may gain on the slowest at most the configured
-// share of its time (D §6.4.1).
+// clocksApart records whether the clocks violate the assumption behind leases: the rates of the fastest and the slowest clock may differ by at most ClockDrift (D §6.4.1).
 func (c *Cluster) clocksApart() {
 	slowest, fastest := c.servers[0].clock.share(), c.servers[0].clock.share()
 	for _, s := range c.servers {
-		slowest, fastest = min(slowest, s.clock.share()), max(fastest, s.clock.share())
+		slowest = min(slowest, s.clock.share())
+		fastest = max(fastest, s.clock.share())
 	}
 	apart := false
 	for _, s := range c.servers {
@@ -106,7 +108,7 @@ func (c *Cluster) clocksApart() {
 }
 
 // goesWithout records that an assumption is violated from now on, or no longer.
-func (c *Cluster) goesWithout(what string, is bool) {
+func (c *Cluster) goesWithout(what string, violated bool) {
 	var last *Ground
 	for i := range c.grounds {
 		if g := &c.grounds[i]; g.What == what && g.To == nil {
@@ -114,9 +116,9 @@ func (c *Cluster) goesWithout(what string, is bool) {
 		}
 	}
 	switch {
-	case is && last == nil:
+	case violated && last == nil:
 		c.wentWithout(Ground{What: what, From: c.now})
-	case !is && last != nil:
+	case !violated && last != nil:
 		to := c.now
 		last.To = &to
 	}

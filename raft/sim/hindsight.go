@@ -36,14 +36,14 @@ func (f ForgottenState) before(index raft.Index) ForgottenState {
 	return kept
 }
 
-// noteCrash is called before the server loses its memory. Its disk agrees with its memory before the index differs.
-func (s *server) noteCrash(commitIndex, differs raft.Index) {
+// noteCrash must be called before the server loses its memory. firstDifference is the first index at which its disk differs from its log in memory.
+func (s *server) noteCrash(commitIndex, firstDifference raft.Index) {
 	known := s.seen.forgotten
 	known.CommitIndex = max(known.CommitIndex, commitIndex)
 	if p, ok := s.replica.(*paxosReplica); ok {
 		known.Chosen = append(p.ahead(), known.Chosen...)
 	}
-	s.seen = hindsight{forgotten: known.before(differs), wiped: s.seen.wiped}
+	s.seen = hindsight{forgotten: known.before(firstDifference), wiped: s.seen.wiped}
 }
 
 // noteOverwrite is called when a Raft log changes from an index on. That affects committed entries only in an unsafe run.
@@ -72,7 +72,9 @@ func (s *server) noteIneffective(index raft.Index) {
 }
 
 func (h *hindsight) addTo(state *ServerState) {
-	state.Ineffective, state.Replaced, state.Wiped = slices.Clone(h.ineffective), h.replaced, h.wiped
+	state.Ineffective = slices.Clone(h.ineffective)
+	state.Replaced = h.replaced
+	state.Wiped = h.wiped
 	if f := h.forgotten; f.CommitIndex > 0 || f.Chosen != nil {
 		state.Forgotten = &ForgottenState{f.CommitIndex, slices.Clone(f.Chosen)}
 	}

@@ -126,7 +126,7 @@ func (c *Cluster) DiskBusyUntil(id raft.NodeID) raft.Micros {
 	return c.server(id).disk.idle(&c.cfg)
 }
 
-// DiskWriteOf returns how long a server's writes take that begin now.
+// DiskWriteOf returns the duration of a write that the server begins now.
 func (c *Cluster) DiskWriteOf(id raft.NodeID) raft.Micros { return c.server(id).disk.write }
 
 // ClusterTimeOf returns the cluster time at which a server's clock will show a time; the current time if it already does.

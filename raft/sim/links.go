@@ -118,12 +118,14 @@ func (l *Link) appendDigest(d *digest) {
 	d.uint(uint64(l.From))
 	d.uint(uint64(l.To))
 	for _, v := range []*raft.Micros{l.Latency, l.Jitter} {
-		if d.bool(v != nil); v != nil {
+		d.bool(v != nil)
+		if v != nil {
 			d.time(*v)
 		}
 	}
 	for _, v := range []*float64{l.Loss, l.Duplicate, l.Reorder} {
-		if d.bool(v != nil); v != nil {
+		d.bool(v != nil)
+		if v != nil {
 			d.float(*v)
 		}
 	}

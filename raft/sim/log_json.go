@@ -40,7 +40,8 @@ func (w *logWriter) append(b []byte, log []raft.Entry) ([]byte, error) {
 		i += n
 	}
 	starts[len(log)] = len(b)
-	w.log, w.starts, w.room = log, starts, w.starts
+	w.log = log
+	w.starts, w.room = starts, w.starts
 	if len(log) > 0 {
 		b[len(b)-1] = ']' // replace the comma
 		return b, nil

@@ -45,13 +45,18 @@ func (p Party) MarshalText() ([]byte, error) { return []byte(p.String()), nil }
 
 // UnmarshalText parses a name: S1 to S9 or C1 to C9.
 func (p *Party) UnmarshalText(text []byte) error {
-	if len(text) != 2 || text[0] != 'S' && text[0] != 'C' || text[1] < '1' || text[1] > '9' {
-		return fmt.Errorf("invalid name %q; use S1 to S%d for a server, or C1 to C%d for a client", text, MaxServers, maxClients)
+	if len(text) == 2 && text[1] >= '1' && text[1] <= '9' {
+		number := text[1] - '0'
+		switch text[0] {
+		case 'S':
+			*p = Server(raft.NodeID(number))
+			return nil
+		case 'C':
+			*p = Client(uint64(number))
+			return nil
+		}
 	}
-	if *p = Server(raft.NodeID(text[1] - '0')); text[0] == 'C' {
-		*p = Client(uint64(text[1] - '0'))
-	}
-	return nil
+	return fmt.Errorf("invalid name %q; use S1 to S%d for a server, or C1 to C%d for a client", text, MaxServers, maxClients)
 }
 
 // MessageType is the type of a message on the wire: a type of the core, or a client's request or reply.
@@ -62,7 +67,7 @@ const (
 	ClientReply
 )
 
-// firstPaxos is before the types of Multi-Paxos; Raft's come first.
+// firstPaxos is the offset of the Multi-Paxos message types. Raft's types are below it.
 const firstPaxos MessageType = 64
 
 func messageType(k raft.MessageKind) MessageType { return MessageType(k) }

@@ -10,10 +10,10 @@ import (
 type network struct {
 	Network
 	links   []Link                               // links with their own values, sorted by From and To
-	link    Network                              // memory for the result of on
+	link    Network                              // reused for the result of settingsFor
 	cut     [MaxServers + 1][MaxServers + 1]bool // [from][to]
 	flights []*Message                           // by id
-	landed  *Message                             // the message that ended its flight last; lent to its receiver and the observers
+	landed  *Message                             // the last one removed from flights; lent to its receiver
 	spare   []*Message                           // earlier ones, for reuse
 	lastID  uint64
 	backlog int // the payload of the flights
@@ -45,7 +45,9 @@ func (n *network) blank(t MessageType, from, to Party) *Message {
 	if m.Type.isClient() != t.isClient() {
 		*m = Message{}
 	}
-	m.Type, m.From, m.To = t, from, to
+	m.Type = t
+	m.From = from
+	m.To = to
 	return m
 }
 
@@ -54,7 +56,9 @@ func (c *Cluster) send(m *Message) {
 	on := c.net.on(m.From, m.To)
 	c.launch(m, on)
 	e := c.newEvent(Sent)
-	e.Message, e.Rule, e.Also[0] = m, m.Raft.Why[0], m.Raft.Why[1]
+	e.Message = m
+	e.Rule = m.Raft.Why[0]
+	e.Also[0] = m.Raft.Why[1]
 	if m.Paxos != nil {
 		e.PaxosRule = m.Paxos.Why
 	}
@@ -67,7 +71,9 @@ func (c *Cluster) send(m *Message) {
 // double duplicates a message in flight.
 func (c *Cluster) double(m *Message) {
 	twin := c.net.blank(m.Type, m.From, m.To)
-	twin.Raft, twin.Paxos, twin.Client = m.Raft, m.Paxos, m.Client
+	twin.Raft = m.Raft
+	twin.Paxos = m.Paxos
+	twin.Client = m.Client
 	c.launch(twin, c.net.on(m.From, m.To))
 	c.emit(Event{Kind: Duplicated, Message: m, Copy: twin})
 }
@@ -76,7 +82,9 @@ func (c *Cluster) double(m *Message) {
 func (c *Cluster) launch(m *Message, on *Network) {
 	n := &c.net
 	n.lastID++
-	m.ID, m.Sent, m.Dies = n.lastID, c.now, ""
+	m.ID = n.lastID
+	m.Sent = c.now
+	m.Dies = ""
 	travel := c.travel(on)
 	switch {
 	case !m.Type.isClient() && n.cut[m.From][m.To]:

@@ -83,7 +83,9 @@ func (s *server) settings() Config { return s.own.over(s.c.cfg) }
 // configureOne changes the options of one server. Without any options, the cluster's apply again.
 func (c *Cluster) configureOne(a *Action) error {
 	s := c.server(a.Server)
-	asked, changed, reason := a.options(), OwnOptions{}, "followed"
+	asked := a.options()
+	changed := OwnOptions{}
+	reason := "followed"
 	switch {
 	case !asked.IsZero():
 		changed = s.own

@@ -36,13 +36,13 @@ type replica interface {
 	configure() error
 	// ifBooted returns the status that boot would lead to; false if it would fail.
 	ifBooted() (raft.Status, bool)
-	// status describes the state in Raft's words, as far as these fit.
+	// status describes the state in Raft's terms, where they apply.
 	status() raft.Status
 	role() (raft.Role, raft.Term)
 	lastIndex() raft.Index
 	// log returns the log in memory, if the disk may share it.
 	log() []raft.Entry
-	// copyTo copies the algorithm, in memory that is used again.
+	// copyTo copies the replica into m, which the caller may reuse.
 	copyTo(m *machine, to *server) replica
 }
 
@@ -54,5 +54,5 @@ func (s *server) newReplica() replica {
 	return &raftReplica{s: s}
 }
 
-// raft returns the server's Raft node. Only actions that Raft alone knows may call it.
+// raft returns the server's Raft node. It panics in a Multi-Paxos cluster.
 func (s *server) raft() *raft.Node { return s.replica.(*raftReplica).Node }

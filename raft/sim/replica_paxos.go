@@ -12,7 +12,7 @@ import (
 type paxosReplica struct {
 	*paxos.Node
 	s     *server
-	known raft.Index // all slots up to here are known to be chosen, as told
+	known raft.Index // the index of the last Committed event
 }
 
 func (p *paxosReplica) boot(seed uint64) (err error) {
@@ -26,7 +26,8 @@ func (p *paxosReplica) found(seed uint64, tracer paxos.Tracer) (*paxos.Node, err
 	for i := range p.s.disk.entries {
 		disk.Accepted = append(disk.Accepted, slotOf(&p.s.disk.entries[i]))
 	}
-	node, err := paxos.New(paxos.Config{ID: p.s.id, Servers: p.s.c.founders(), Seed: seed, Options: p.options(), Tracer: tracer}, disk, p.s.now())
+	cfg := paxos.Config{ID: p.s.id, Servers: p.s.c.founders(), Seed: seed, Options: p.options(), Tracer: tracer}
+	node, err := paxos.New(cfg, disk, p.s.now())
 	if err != nil {
 		return nil, fmt.Errorf("sim: start %v: %w", p.s.id, err)
 	}
@@ -155,7 +156,9 @@ var paxosKinds = [...]Kind{
 func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 	s := p.s
 	e := s.c.newFullEvent(paxosKinds[f.Kind])
-	e.Server, e.PaxosRule, e.Reason = s.id, f.Rule, reasonOf(f)
+	e.Server = s.id
+	e.PaxosRule = f.Rule
+	e.Reason = reasonOf(f)
 	switch e.Kind {
 	case Promised, Proposed, Accepted, Chosen:
 		e.Paxos = f
@@ -169,13 +172,15 @@ func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 	if upto := raft.Index(f.Upto); f.Kind == paxos.FactChosen && upto > p.known {
 		p.known = upto
 		e := s.c.newFullEvent(Committed)
-		e.Server, e.PaxosRule, e.Reason = s.id, f.Rule, "chosen"
+		e.Server = s.id
+		e.PaxosRule = f.Rule
+		e.Reason = "chosen"
 		e.Fact = &raft.Fact{Kind: raft.FactCommit, Index: upto, Term: raft.Term(f.Ballot), Reason: raft.ReasonLearned}
 		s.c.tell()
 	}
 }
 
-// reasonOf returns the reason of an event. Events that both algorithms have differ in it, and so have sentences of their own.
+// reasonOf returns the reason of an event. Kinds that Raft also has get a different reason, so that the catalogs can describe them differently.
 func reasonOf(f *paxos.Fact) string {
 	switch {
 	case f.Kind == paxos.FactBallot && f.Peer != raft.None:
@@ -191,12 +196,15 @@ func reasonOf(f *paxos.Fact) string {
 	case f.Kind == paxos.FactIgnored:
 		return "oldBallot"
 	case f.Kind == paxos.FactPromise || f.Kind == paxos.FactAccept:
-		return map[bool]string{true: "granted", false: "refused"}[f.OK]
+		if f.OK {
+			return "granted"
+		}
+		return "refused"
 	}
 	return f.Reason.String()
 }
 
-// commonFact returns a fact that both algorithms have in Raft's words.
+// commonFact converts a fact that both algorithms report to a raft.Fact.
 func commonFact(f *paxos.Fact) *raft.Fact {
 	common := &raft.Fact{
 		Timer: f.Timer, Deadline: f.Deadline, Waited: f.Waited, Peer: f.Peer, Granted: f.OK, Term: raft.Term(f.Ballot), FromTerm: raft.Term(f.From),

@@ -74,7 +74,8 @@ func (r *raftReplica) found(seed uint64, tracer raft.Tracer) (*raft.Node, error)
 		first.Voters = s.c.founders()
 	}
 	settings := s.settings()
-	return raft.New(raft.Config{ID: s.id, Bootstrap: first, Seed: seed, Options: settings.options(), Tracer: tracer}, s.disk.found(), s.now())
+	cfg := raft.Config{ID: s.id, Bootstrap: first, Seed: seed, Options: settings.options(), Tracer: tracer}
+	return raft.New(cfg, s.disk.found(), s.now())
 }
 
 // receive passes a message from another server to the node. An invalid message would be a bug in the simulation.
@@ -175,7 +176,11 @@ func (r *raftReplica) Trace(f *raft.Fact) {
 		}
 	}
 	e := s.c.newEvent(factKinds[f.Kind])
-	e.Server, e.Rule, e.Also, e.Reason, e.Fact = s.id, f.Rule, f.Also, f.Reason.String(), f
+	e.Server = s.id
+	e.Rule = f.Rule
+	e.Also = f.Also
+	e.Reason = f.Reason.String()
+	e.Fact = f
 	if f.Kind == raft.FactTimerSet || f.Kind == raft.FactTimerFired {
 		e.Fact = s.timed(f)
 	}

@@ -50,7 +50,10 @@ func (c *Cluster) Scenario(actions []Action) Scenario {
 // Begin returns the complete initial configuration.
 func (s *Scenario) Begin() Config {
 	cfg := s.Config
-	cfg.Engine, cfg.Seed, cfg.Servers, cfg.Start = s.Engine, s.Seed, s.Servers, s.Start
+	cfg.Engine = s.Engine
+	cfg.Seed = s.Seed
+	cfg.Servers = s.Servers
+	cfg.Start = s.Start
 	return cfg
 }
 
@@ -100,7 +103,8 @@ func ParseScenario(raw []byte) (Scenario, error) {
 		if err != nil {
 			return s, fmt.Errorf("scenario: line %d: action %d: %w", line, i+1, err)
 		}
-		s.Actions, s.lines = append(s.Actions, a), append(s.lines, line)
+		s.Actions = append(s.Actions, a)
+		s.lines = append(s.lines, line)
 	}
 	if err := s.validate(); err != nil {
 		return s, fmt.Errorf("scenario: %w", err)

@@ -31,7 +31,7 @@ type ServerStart struct {
 	Rate      float64        // of its clock; 0 means 1, which is real time
 	Options   OwnOptions     // where they differ from the cluster's
 	Crashed   bool           // it does not start by itself
-	Joined    bool           // it does not begin with the first configuration, though its number is that of a founder
+	Joined    bool           // it has a founder's ID, but starts without the first configuration
 	Former    raft.Index     // as in ServerState
 }
 
@@ -99,7 +99,8 @@ func (c *Cluster) begin(from *Start) {
 			d.snapshot = &raft.Snapshot{Index: s.Snapshot.Index, Term: s.Snapshot.Term, Conf: s.Snapshot.Conf, Data: machine.Snapshot()}
 		}
 		set(&d.write, s.Write)
-		c.servers[i].own, c.servers[i].former = s.Options, s.Former
+		c.servers[i].own = s.Options
+		c.servers[i].former = s.Former
 		c.servers[i].joins = c.servers[i].joins || s.Joined
 		if rate, ok := rateOf(s.Rate); ok {
 			c.servers[i].clock.run(c.now, rate)

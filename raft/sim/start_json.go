@@ -116,7 +116,8 @@ func snapshotFileOf(s *SnapshotStart) *snapshotFile {
 	f := &snapshotFile{s.Index, s.Term, confFileOf(&s.Conf), s.Values, nil}
 	for _, session := range s.Sessions {
 		if named := sessionFileOf(session.ID); named.Session != 0 || session != (kv.Session{ID: session.ID}) {
-			f.Clients = append(f.Clients, clientFile{named, session.Used, session.Serial, session.Result.Outcome.String(), session.Result.Value})
+			result := session.Result
+			f.Clients = append(f.Clients, clientFile{named, session.Used, session.Serial, result.Outcome.String(), result.Value})
 		}
 	}
 	return f
@@ -177,7 +178,8 @@ func entryFileOf(e *raft.Entry) (entryFile, error) {
 		if err != nil {
 			return f, err
 		}
-		f.Type, data = command.Op.String(), commandFile{sessionFileOf(command.Session), command.Serial, command.Key, command.Value, command.Expect}
+		f.Type = command.Op.String()
+		data = commandFile{sessionFileOf(command.Session), command.Serial, command.Key, command.Value, command.Expect}
 	}
 	var err error
 	f.Data, err = json.Marshal(data)

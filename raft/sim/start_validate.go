@@ -93,7 +93,7 @@ func (s *ServerStart) validate(cfg *Config, servers int) error {
 	}
 	if !s.Options.IsZero() {
 		own := s.Options.over(*cfg)
-		own.Start = nil // this is part of it
+		own.Start = nil // validating it again would recurse
 		if err := own.Validate(); err != nil {
 			return fmt.Errorf("options: %w", err)
 		}
@@ -110,10 +110,11 @@ func (s *ServerStart) validate(cfg *Config, servers int) error {
 	}
 	for i := range s.Log {
 		e := &s.Log[i]
+		isAcceptedValue := e.Term > 0 && e.Term <= term && e.Kind != raft.ConfEntry
 		switch {
 		case e.Index != before.Index+1:
 			return fmt.Errorf("log: entry %d can't follow entry %d; indexes must be consecutive", e.Index, before.Index)
-		case cfg.Algorithm == MultiPaxos && (isGap(e) || e.Term > 0 && e.Term <= term && e.Kind != raft.ConfEntry):
+		case cfg.Algorithm == MultiPaxos && (isGap(e) || isAcceptedValue):
 			before = raft.Entry{Index: e.Index} // each slot has its own ballot
 			if isGap(e) {
 				continue
@@ -228,7 +229,8 @@ func (s *SnapshotStart) validateClient(session kv.Session, cfg *Config) error {
 	return validateTexts("key", session.Result.Value)
 }
 
-var errNoConf = errors.New("invalid configuration: list at least one voter, sort the servers, don't repeat any, and don't list a voter as a learner")
+var errNoConf = errors.New("invalid configuration: list at least one voter, sort the servers, " +
+	"don't repeat any, and don't list a voter as a learner")
 
 func validateConf(c *raft.Conf, servers int) error {
 	if _, err := raft.DecodeConf(c.Encode()); err != nil {

@@ -52,12 +52,13 @@ type ServerState struct {
 	Rate        float64                   `json:"rate"`              // of its clock; 1 is real time
 	Options     *OwnOptions               `json:"options,omitempty"` // nil: the cluster's
 	Disk        DiskState                 `json:"disk"`
-	Former      raft.Index                `json:"former,omitempty"` // its disk belongs to the cluster before a forced one, which lacks the entries from here on
-	Joined      bool                      `json:"joined,omitempty"` // as in ServerStart
-	Inbox       []uint64                  `json:"inbox"`            // ids of the messages that wait for a frozen server, in order
-	Machine     map[string]string         `json:"machine"`
+	// Former is nonzero if the disk predates a forced recovery. It is the first entry that the new cluster lacks.
+	Former  raft.Index        `json:"former,omitempty"`
+	Joined  bool              `json:"joined,omitempty"` // as in ServerStart
+	Inbox   []uint64          `json:"inbox"`            // ids of the messages that wait for a frozen server, in order
+	Machine map[string]string `json:"machine"`
 
-	// Of Multi-Paxos alone.
+	// Only in Multi-Paxos.
 	Chosen []raft.Index `json:"chosen,omitempty"` // slots after CommitIndex whose value is known to be chosen
 
 	// What an observer of the run knows, although the server may not.
@@ -194,9 +195,13 @@ func (s *server) state() ServerState {
 	if s.frozen() {
 		state.Status = StatusFrozen
 	}
-	state.CurrentTerm, state.VotedFor, state.Leader = n.CurrentTerm, n.VotedFor, n.Leader
-	state.CommitIndex, state.LastApplied = n.CommitIndex, s.applied
-	state.Snapshot, state.Log = snapshotState(n.Snapshot), logState(n.Log)
+	state.CurrentTerm = n.CurrentTerm
+	state.VotedFor = n.VotedFor
+	state.Leader = n.Leader
+	state.CommitIndex = n.CommitIndex
+	state.LastApplied = s.applied
+	state.Snapshot = snapshotState(n.Snapshot)
+	state.Log = logState(n.Log)
 	state.Votes = append(state.Votes, n.Granted...)
 	state.Transfer = n.Transfer
 	for _, p := range n.Peers {

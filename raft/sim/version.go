@@ -5,18 +5,16 @@ import (
 	"slices"
 )
 
-// Engine is the version of the simulation that a run is made with. Runs with equal seeds, configurations and actions have the same
-// events and hashes only if their engine is the same too. So whatever changes a run's course gets a new number, and earlier runs
-// keep the behaviour that they were made with: the methods below are all differences. 0 means the first engine, as 1 does.
+// Engine is the version of the simulation that created a run. Runs with equal seeds, configurations and actions have the same events and hashes only if their engine is the same too. Any change to how a run unfolds therefore needs a new version, and older runs keep the old behavior. The methods below list all the differences. 0 means the same as 1.
 type Engine int
 
-// EngineVersion is the engine of new runs. Tests in package persist hold a run of each engine to its hash.
+// EngineVersion is the engine of new runs. Tests in package persist check the hash of a run of each engine.
 const EngineVersion = 4
 
 // finishesSnapshots: leaders send each snapshot that they have begun to its end.
 func (e Engine) finishesSnapshots() bool { return e >= 2 }
 
-// writesInTurn: a disk begins a write when the one before it has ended, and takes as long for it as it does then.
+// writesInTurn: a disk begins a write only after the previous one has ended, at the speed that it has by then.
 func (e Engine) writesInTurn() bool { return e >= 2 }
 
 // pacesCatchUp: a lagging server gets more data only as it makes progress, and never because of a duplicate reply.

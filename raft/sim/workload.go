@@ -70,16 +70,17 @@ func (cl *client) awaitTurn(in raft.Micros) {
 }
 
 // takeTurn starts an operation unless the turn is void.
-func (cl *client) takeTurn(shift uint64) {
-	if shift != cl.turnID {
+func (cl *client) takeTurn(turnID uint64) {
+	if turnID != cl.turnID {
 		return
 	}
 	cl.awaitTurn(cl.c.load.period())
-	if cl.turnMissed = cl.busy; !cl.busy {
-		cl.work()
-	} else {
+	cl.turnMissed = cl.busy
+	if cl.busy {
 		cl.c.queue.steps++
+		return
 	}
+	cl.work()
 }
 
 // catchUp starts the operation whose turn came while the client was busy. In manual mode it must be picked.

@@ -59,7 +59,9 @@ func (p *Place) highlight(text string, passed bool) {
 // where returns the entry of elsewhere for an event that names a rule. An empty one means the rule's first place.
 func where(r raft.Rule, m Moment) place {
 	for _, w := range elsewhere {
-		if w.rule == r && (w.kind == "" || w.kind == m.Kind) && (w.of == "" || w.of == m.Reason || w.of == m.Type) {
+		matchesKind := w.kind == "" || w.kind == m.Kind
+		matchesDetail := w.of == "" || w.of == m.Reason || w.of == m.Type
+		if w.rule == r && matchesKind && matchesDetail {
 			return w
 		}
 	}

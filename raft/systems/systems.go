@@ -176,7 +176,9 @@ func Named(id string) (System, bool) {
 func (s System) Config() sim.Config {
 	c := sim.DefaultConfig()
 	c.ElectionTimeout, c.Heartbeat = s.ElectionTimeout, s.Heartbeat
-	c.PreVote, c.CheckQuorum, c.LeaderLease = s.PreVote, s.CheckQuorum, s.Lease
+	c.PreVote = s.PreVote
+	c.CheckQuorum = s.CheckQuorum
+	c.LeaderLease = s.Lease
 	c.SnapshotEvery = s.SnapshotEvery
 	return c
 }
