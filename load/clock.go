@@ -6,32 +6,32 @@ import (
 	"raftplayground/raft"
 )
 
-// clock tells when an event is due at a viewer. The server says from which cluster time on it plays at which speed, so the wall time of
-// every later event follows. What the way takes at best is not lateness: the fastest frame counts as being on time.
+// clock computes when an event should reach a viewer. The server announces its speed and the cluster time from which it applies, which determines the wall time of every later event. The smallest delay seen so far counts as network latency, not as lag.
 type clock struct {
 	playing bool
-	way     []stretch
+	way     []stretch // in order; never empty while playing
 	best    time.Duration
 }
 
-// stretch is a time with one speed.
+// stretch is a period with a constant speed.
 type stretch struct {
 	at    raft.Micros
-	wall  time.Time // when the cluster comes to at
+	wall  time.Time // when the cluster reaches at
 	speed float64
 }
 
-// hear takes the state of the server's clock, received at a wall time.
+// hear applies a clock frame that was received at a wall time.
 func (c *clock) hear(playing bool, speed float64, at raft.Micros, wall time.Time) {
 	if c.playing && playing && at >= c.way[0].at {
 		wall = c.due(at)
 	} else {
 		c.best = 0
 	}
-	c.playing, c.way = playing && speed > 0, append(c.way[:0], stretch{at, wall, speed})
+	c.playing = playing && speed > 0
+	c.way = append(c.way[:0], stretch{at, wall, speed})
 }
 
-// foretell takes the speeds that follow the present.
+// foretell replaces the speed changes after now with those of a forecast.
 func (c *clock) foretell(now raft.Micros, speeds []stretch) {
 	if !c.playing {
 		return
@@ -46,20 +46,19 @@ func (c *clock) foretell(now raft.Micros, speeds []stretch) {
 	}
 }
 
-// due returns when the cluster comes to a time, by its clock.
+// due returns the wall time at which the cluster should reach a cluster time. The clock must be playing.
 func (c *clock) due(at raft.Micros) time.Time {
-	in := c.way[0]
+	current := c.way[0]
 	for _, next := range c.way[1:] {
 		if next.at <= at {
-			in = next
+			current = next
 		}
 	}
-	return in.wall.Add(time.Duration(float64(at-in.at) / in.speed * float64(time.Microsecond)))
+	return current.wall.Add(time.Duration(float64(at-current.at) / current.speed * float64(time.Microsecond)))
 }
 
-// late returns how late an event arrives, in a message that the server sent at the cluster time now. ok is false while the clock stands
-// still.
-func (c *clock) late(at, now raft.Micros, wall time.Time) (late time.Duration, ok bool) {
+// late returns how late an event arrived. at is the event's cluster time, now is the cluster time at which its frame was sent, and wall is when the frame arrived. ok is false while the clock is paused.
+func (c *clock) late(at, now raft.Micros, wall time.Time) (lag time.Duration, ok bool) {
 	if !c.playing {
 		return 0, false
 	}

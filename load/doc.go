@@ -1,3 +1,2 @@
-// Package load measures what playing clusters cost a server: many clusters, each with viewers over WebSockets of their own, on this
-// machine. A run has an end, and only loopback addresses are contacted.
+// Package load is a load generator. It opens many clusters on a local server, connects viewers to them over WebSockets, and measures lag, CPU time and memory. A run has a fixed duration, and contacts only loopback addresses.
 package load

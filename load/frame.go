@@ -7,12 +7,12 @@ import (
 	"raftplayground/raft"
 )
 
-// frame is what the measurement needs of a message.
+// frame has the fields of a message that the measurement needs.
 type frame struct {
 	kind   string
 	first  uint64      // events: the seq of the first; keyframe: the last that it includes
 	last   uint64      // events: the seq of the last; first-1 if there is none
-	at     raft.Micros // events: of the first
+	at     raft.Micros // events: the time of the first
 	now    raft.Micros
 	speeds []stretch // events: how the speed will change
 	// playing and speed are those of the clock.
@@ -27,8 +27,7 @@ const (
 	kindKeyframe = "keyframe"
 )
 
-// parseFrame finds fields by their names rather than to decode all of a message: there are tens of thousands a second. ok is false if a
-// field is missing.
+// parseFrame searches for fields by name instead of decoding the whole message, because tens of thousands arrive per second. ok is false if a field is missing.
 func parseFrame(text []byte) (f frame, ok bool) {
 	kind, ok := field(text, `"kind":"`)
 	if !ok {
@@ -38,30 +37,34 @@ func parseFrame(text []byte) (f frame, ok bool) {
 	switch f.kind {
 	case kindEvents:
 		events, found := field(text, `"events":[`)
-		first, begins := number(text, `"seq":`)
-		now, timed := number(text, `"now":`)
-		f.first, f.last, f.now = uint64(first), uint64(first)-1, raft.Micros(now)
+		first, hasFirst := number(text, `"seq":`)
+		now, hasNow := number(text, `"now":`)
+		f.first = uint64(first)
+		f.last = uint64(first) - 1
+		f.now = raft.Micros(now)
 		if i := bytes.LastIndex(events, []byte(`],"speeds":[`)); i >= 0 {
-			f.speeds, events = parseSpeeds(events[i+len(`],"speeds":[`):]), events[:i]
+			f.speeds = parseSpeeds(events[i+len(`],"speeds":[`):])
+			events = events[:i]
 		}
 		if i := bytes.LastIndex(events, []byte(`{"seq":`)); i >= 0 {
-			at, dated := number(events, `"at":`)
-			last, ends := number(events[i:], `"seq":`)
+			at, hasAt := number(events, `"at":`)
+			last, hasLast := number(events[i:], `"seq":`)
 			f.last, f.at = uint64(last), raft.Micros(at)
-			found = found && dated && ends
+			found = found && hasAt && hasLast
 		}
-		return f, found && begins && timed
+		return f, found && hasFirst && hasNow
 	case kindClock, kindKeyframe:
 		playing, found := field(text, `"playing":`)
 		f.playing = bytes.HasPrefix(playing, []byte("true"))
-		speed, fast := number(text, `"speed":`)
-		now, timed := number(text, `"now":`)
+		speed, hasSpeed := number(text, `"speed":`)
+		now, hasNow := number(text, `"now":`)
 		f.speed, f.now = speed, raft.Micros(now)
 		if f.kind == kindKeyframe {
-			seq, known := number(text, `"seq":`)
-			f.first, found = uint64(seq), found && known
+			seq, hasSeq := number(text, `"seq":`)
+			f.first = uint64(seq)
+			found = found && hasSeq
 		}
-		return f, found && fast && timed
+		return f, found && hasSpeed && hasNow
 	}
 	return f, true
 }
@@ -76,7 +79,8 @@ func parseSpeeds(text []byte) (speeds []stretch) {
 		at, _ := number(from, "")
 		_, rest, _ := bytes.Cut(from, []byte(","))
 		speed, _ := number(rest, "")
-		speeds, text = append(speeds, stretch{at: raft.Micros(at), speed: speed}), rest
+		speeds = append(speeds, stretch{at: raft.Micros(at), speed: speed})
+		text = rest
 	}
 }
 

@@ -10,9 +10,9 @@ import (
 	"raftplayground/internal/draw/svgdoc"
 )
 
-// Growth is how the cost grows with one of the numbers of a run.
+// Growth is a series of runs that shows how the cost grows with one parameter.
 type Growth struct {
-	Of      string // what the number counts
+	Of      string // the name of the parameter
 	number  func(*Report) int
 	runs    []Options
 	Reports []Report
@@ -37,12 +37,15 @@ func growths() []Growth {
 	return all
 }
 
-// Grow measures how the cost grows, each time with a server of its own from start. The options say all but the numbers.
+// Grow measures how the cost grows with the number of clusters, servers and viewers, so it ignores those fields of o. It calls start to get a fresh server for each run.
 func Grow(ctx context.Context, o Options, start func(Options) (*Server, error)) ([]Growth, error) {
 	all := growths()
 	for i := range all {
 		for _, run := range all[i].runs {
-			run.Play, run.Ordinary, run.For, run.Log = o.Play, o.Ordinary, o.For, o.Log
+			run.Play = o.Play
+			run.Ordinary = o.Ordinary
+			run.For = o.For
+			run.Log = o.Log
 			report, err := runOn(ctx, run, start)
 			if err != nil {
 				return nil, err
@@ -62,7 +65,7 @@ func runOn(ctx context.Context, o Options, start func(Options) (*Server, error))
 	return Run(ctx, o)
 }
 
-// The measures of the plot, in pixels.
+// The dimensions of the plot, in pixels.
 const (
 	panelWidth, panelHeight = 250, 220
 	plotTop, plotBottom     = 46, 176

@@ -6,17 +6,22 @@ import (
 	"time"
 )
 
-// lateness counts how late frames arrived. It may be used by many goroutines.
+// lateness counts frames by how late they arrived. It is safe for concurrent use.
 type lateness struct {
-	counts [latenessSteps]atomic.Uint64 // by milliseconds; the last one stands for all above
+	counts [latenessSteps]atomic.Uint64 // one per millisecond; the last also counts everything above
 	most   atomic.Int64
 }
 
 const latenessSteps = 10_001
 
-func (l *lateness) add(late time.Duration) {
-	l.counts[min(max(0, late.Milliseconds()), latenessSteps-1)].Add(1)
-	for most := l.most.Load(); int64(late) > most && !l.most.CompareAndSwap(most, int64(late)); most = l.most.Load() {
+func (l *lateness) add(lag time.Duration) {
+	bucket := min(max(0, lag.Milliseconds()), latenessSteps-1)
+	l.counts[bucket].Add(1)
+	for {
+		longest := l.most.Load()
+		if int64(lag) <= longest || l.most.CompareAndSwap(longest, int64(lag)) {
+			return
+		}
 	}
 }
 
@@ -29,9 +34,11 @@ func (l *lateness) count() (n uint64) {
 
 // quantile returns the time within which a share of the frames arrived, rounded up to a millisecond.
 func (l *lateness) quantile(share float64) time.Duration {
-	wanted, seen := uint64(math.Ceil(share*float64(l.count()))), uint64(0)
+	wanted := uint64(math.Ceil(share * float64(l.count())))
+	seen := uint64(0)
 	for i := range l.counts {
-		if seen += l.counts[i].Load(); seen >= wanted && seen > 0 {
+		seen += l.counts[i].Load()
+		if seen >= wanted && seen > 0 {
 			return min(time.Duration(i+1)*time.Millisecond, time.Duration(l.most.Load()))
 		}
 	}

@@ -22,9 +22,9 @@ type Options struct {
 	Servers  int // of each cluster, 1 to 9
 	Viewers  int // of each cluster
 	Play     Play
-	Ordinary bool          // the viewers take no forecasts, unlike the page
-	For      time.Duration // how long to measure, once all viewers are there
-	Log      func(string)  // told what happens; nil: nobody
+	Ordinary bool          // the viewers don't request forecasts, unlike the page
+	For      time.Duration // how long to measure after all viewers have connected
+	Log      func(string)  // receives progress messages; may be nil
 }
 
 // The limits of a run.
@@ -61,23 +61,23 @@ type Report struct {
 	For                        time.Duration
 
 	P50, P99, Most time.Duration // how late events arrived
-	Frames, Events float64       // a second, of one viewer
-	Gaps           uint64        // events that are missing, and streams that had to begin anew
+	Frames, Events float64       // per second and viewer
+	Gaps           uint64        // jumps in the sequence of events, and streams that had to restart
 	Lost           uint64        // connections that ended before the run
 	Held           int           // clusters that the server accepted
-	Refused        int           // clusters and viewers that the server did not let in
-	Waited         int           // how often somebody was told to come back later, and did
+	Refused        int           // viewers that could not connect, including those of rejected clusters
+	Waited         int           // requests that were retried after a Retry-After
 
-	Known       bool          // whether processor and memory are known
-	Processor   time.Duration // of the server, a second of the run
-	MemoryFirst int           // of the server, in bytes, beyond what it took before the first cluster
-	MemoryLast  int
+	Known       bool          // whether CPU time and memory could be measured
+	Processor   time.Duration // the server's CPU time per second
+	MemoryFirst int           // bytes that the server had grown by when the measurement began
+	MemoryLast  int           // the same when it ended
 }
 
 // held is the number of clusters that the measurements are about.
 func (r *Report) held() int { return cmp.Or(r.Held, r.Clusters) }
 
-// stream is where a viewer connects, below a cluster's path.
+// stream returns the path of the WebSocket, relative to a cluster's path.
 func (o *Options) stream() string {
 	if o.Ordinary {
 		return "/stream"
@@ -85,16 +85,16 @@ func (o *Options) stream() string {
 	return "/stream?ahead=1"
 }
 
-// run is a run under way.
+// run is a load test in progress.
 type run struct {
 	Options
 	http    *http.Client
 	counts  counts
 	sockets []*wsconn.Client
 	held    int
-	giveUp  func() time.Time // when patience ends, counted from the first call
-	waited  atomic.Int64     // how often somebody was told to come back, and did
-	why     error            // of the first refusal
+	giveUp  func() time.Time // retryPeriod after its first call
+	waited  atomic.Int64     // see Report.Waited
+	why     error            // from opening a cluster or a viewer
 	ended   sync.WaitGroup
 }
 
@@ -110,7 +110,7 @@ var patience = time.Minute
 
 var errFull = errors.New("the server is full")
 
-// settling is how long the last ones play at most before the measurement begins.
+// settling is the longest wait between opening the last cluster and starting the measurement.
 const settling = 3 * time.Second
 
 // Run opens the clusters, measures for a time, and closes the connections. It returns an error if no cluster can be opened.
@@ -140,13 +140,13 @@ func Run(ctx context.Context, o Options) (Report, error) {
 }
 
 func (r *run) measure(ctx context.Context, before usage) (Report, error) {
-	first, known := usageOf(r.Server.PID)
+	first, hasFirst := usageOf(r.Server.PID)
 	began := time.Now()
 	r.counts.measuring.Store(true)
 	err := wait(ctx, r.For)
 	r.counts.measuring.Store(false)
 	took := time.Since(began)
-	last, still := usageOf(r.Server.PID)
+	last, hasLast := usageOf(r.Server.PID)
 	c, viewers := &r.counts, float64(len(r.sockets))
 	if n := c.unread.Load(); n > 0 && err == nil {
 		err = fmt.Errorf("failed to parse %d messages from the server", n)
@@ -156,7 +156,7 @@ func (r *run) measure(ctx context.Context, before usage) (Report, error) {
 		P50: c.late.quantile(0.5), P99: c.late.quantile(0.99), Most: time.Duration(c.late.most.Load()),
 		Frames: float64(c.frames.Load()) / took.Seconds() / viewers, Events: float64(c.events.Load()) / took.Seconds() / viewers,
 		Gaps: c.gaps.Load(), Lost: c.lost.Load(), Held: r.held, Refused: r.Clusters*r.Viewers - len(r.sockets), Waited: int(r.waited.Load()),
-		Known: known && still, Processor: time.Duration(float64(last.processor-first.processor) / took.Seconds()),
+		Known: hasFirst && hasLast, Processor: time.Duration(float64(last.processor-first.processor) / took.Seconds()),
 		MemoryFirst: first.memory - before.memory, MemoryLast: last.memory - before.memory,
 	}, err
 }
@@ -177,7 +177,8 @@ func (r *run) openAll(ctx context.Context) error {
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	var full atomic.Bool
-	next, last := make(chan int), time.Now()
+	next := make(chan int)
+	last := time.Now()
 	for range opening {
 		all.Go(func() {
 			for range next {
@@ -217,7 +218,7 @@ func (r *run) openAll(ctx context.Context) error {
 	return nil
 }
 
-// openOne opens a cluster with its viewers. It returns those that were let in.
+// openOne opens a cluster with its viewers. It returns the connections that the server accepted.
 func (r *run) openOne(ctx context.Context) (sockets []*wsconn.Client, err error) {
 	made, err := r.open(ctx)
 	var refused *refusedError

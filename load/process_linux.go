@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// ticks is how many units of processor time /proc counts a second, on all architectures of Linux that Go knows.
+// ticks is the resolution of CPU times in /proc, on every Linux architecture that Go supports.
 const ticks = 100
 
 // usageOf reads the usage of a process; ok is false if it can't be read.
@@ -22,7 +22,7 @@ func usageOf(pid int) (u usage, ok bool) {
 	if len(fields) < 22 {
 		return u, false
 	}
-	const user, system, resident = 11, 12, 21 // counted from the state on
+	const user, system, resident = 11, 12, 21 // indexes in fields, which starts at the process state
 	for _, i := range []int{user, system} {
 		n, err := strconv.Atoi(fields[i])
 		if err != nil {

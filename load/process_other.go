@@ -2,5 +2,5 @@
 
 package load
 
-// usageOf is only known on Linux.
+// usageOf is only implemented on Linux.
 func usageOf(int) (usage, bool) { return usage{}, false }

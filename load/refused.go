@@ -12,7 +12,7 @@ import (
 // refusedError is a response other than the expected one.
 type refusedError struct {
 	status     int
-	retryAfter time.Duration // 0 if the server does not say when to come back
+	retryAfter time.Duration // 0 if the response has no Retry-After
 	text       string
 }
 

@@ -14,7 +14,7 @@ import (
 // Server is a running server on this machine.
 type Server struct {
 	Address netip.AddrPort
-	PID     int // 0 if it is unknown: then nothing is said about processor and memory
+	PID     int // 0 if unknown, in which case CPU time and memory aren't measured
 	stop    func()
 }
 
@@ -51,7 +51,7 @@ func Start(ctx context.Context, log io.Writer, program string, args ...string) (
 	return s, nil
 }
 
-// Stop ends the server and waits for it. It does nothing to one that was not started here.
+// Stop stops the server and waits for it to exit. It does nothing unless the server came from Start.
 func (s *Server) Stop() {
 	if s.stop != nil {
 		s.stop()

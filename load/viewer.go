@@ -15,9 +15,9 @@ import (
 // Play is how the clusters play.
 type Play string
 
-// Besides these a number is a speed, in seconds of the cluster a second.
+// A Play can also be a number, which is a speed in cluster seconds per wall second.
 const (
-	Pace  Play = "pace"  // as for somebody who opens the page
+	Pace  Play = "pace"  // automatic pacing, as on the start page
 	Still Play = "still" // paused after the beginning
 )
 
@@ -70,9 +70,9 @@ type counts struct {
 	frames    atomic.Uint64
 	events    atomic.Uint64
 	bytes     atomic.Uint64
-	gaps      atomic.Uint64 // events that are missing, and streams that had to begin anew
+	gaps      atomic.Uint64 // see Report.Gaps
 	lost      atomic.Uint64 // connections that ended before the run
-	unread    atomic.Uint64 // frames that can't be understood
+	unread    atomic.Uint64 // frames that could not be parsed
 }
 
 func (v *viewer) watch() {
@@ -108,7 +108,7 @@ func (v *viewer) see(text []byte, wall time.Time) {
 		v.begun, v.seq = true, f.first
 	case kindClock:
 		v.hear(f.playing, f.speed, f.now, wall)
-	case kindEvents: // from the first one on, they take the place of what was foretold
+	case kindEvents: // these replace any forecast events from f.first on
 		if v.begun && f.first > v.seq+1 {
 			c.gaps.Add(1)
 		}

@@ -12,7 +12,7 @@ import (
 
 // admission enforces the limits on sessions, viewers and replays. When the session limit is reached, it evicts a session
 // without viewers. So only watched sessions can fill a server, and one address can't take more than its own limit. Stored
-// sessions get more: see priority.go.
+// sessions may exceed the limits by a margin: see priority.go.
 type admission struct {
 	limits   Limits
 	log      *slog.Logger
@@ -28,7 +28,7 @@ type admission struct {
 	sessionRetry retryEstimator
 	viewerRetry  retryEstimator
 	warned       map[limitKey]Warning // the warnings that are in effect
-	scanDebt     int                  // the part of the last count of sessions that arrivals haven't paid for yet; see scanPerArrival
+	scanDebt     int                  // arrivals skip counting while this is positive; see scanPerArrival
 }
 
 func newAdmission(limits Limits, log *slog.Logger, sessions *registry, overload *overloadDetector) *admission {
@@ -97,7 +97,8 @@ func (ad *admission) tryAcquireSession(address string, c claim) (makeRoom func()
 	}
 	defer ad.warnOfSessions(address) // also on failure: a small limit can be reached without ever being nearly reached
 	if address != "" {
-		makeRoom, err = ad.checkSessions(Shortage{LimitSessionsPerAddress, ad.perAddress[address], ad.limits.SessionsPerAddress}, address, c)
+		usage := Shortage{LimitSessionsPerAddress, ad.perAddress[address], ad.limits.SessionsPerAddress}
+		makeRoom, err = ad.checkSessions(usage, address, c)
 	}
 	if makeRoom == nil && err == nil {
 		makeRoom, err = ad.checkSessions(Shortage{LimitSessions, ad.sessions, ad.limits.Sessions}, "", c)
@@ -142,7 +143,8 @@ func (ad *admission) releaseSession(address string) {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
 	ad.sessions--
-	if ad.perAddress[address]--; ad.perAddress[address] == 0 {
+	ad.perAddress[address]--
+	if ad.perAddress[address] == 0 {
 		delete(ad.perAddress, address)
 		delete(ad.warned, limitKey{LimitSessionsPerAddress, address})
 	}

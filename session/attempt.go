@@ -37,7 +37,9 @@ func (s *Session) Attempt(ctx context.Context) (Attempt, error) {
 		if a.progress == nil {
 			return fmt.Errorf("%w: this session has no lesson", ErrInvalid)
 		}
-		t.Lesson, t.Step, t.Began = a.progress.at.Lesson, a.progress.at.Step, a.progress.at.Began
+		t.Lesson = a.progress.at.Lesson
+		t.Step = a.progress.at.Step
+		t.Began = a.progress.at.Began
 		for _, g := range a.timeline.GoalsHere() {
 			if g.Lesson != t.Lesson || g.Step != t.Step {
 				t.Done = g.Actions
@@ -52,7 +54,8 @@ func (s *Session) Attempt(ctx context.Context) (Attempt, error) {
 				t.Goals = append(t.Goals, g.Goal)
 			}
 		}
-		if t.Assisted = a.progress.assisted(); t.Assisted {
+		t.Assisted = a.progress.assisted()
+		if t.Assisted {
 			// The copied moves precede Began, so they aren't taken for the learner's own.
 			t.Goals, t.Began = nil, min(a.progress.at.CopiedAt, a.now())
 		}

@@ -56,7 +56,10 @@ func (b *sideBySide) stopRebuilding() {
 func (b *sideBySide) show(o *otherRun, now raft.Micros) {
 	b.stopRebuilding()
 	b.pending.reset()
-	b.run, b.follows, b.epoch, b.reported = o, o.of, newEpoch(), o.skips()
+	b.run = o
+	b.follows = o.of
+	b.epoch = newEpoch()
+	b.reported = o.skips()
 	o.observe = func(e *sim.Event) { b.pending.add(e.Seq, e) }
 	for sub := range b.subs {
 		b.sendKeyframe(sub, now)
@@ -97,7 +100,7 @@ func (b *sideBySide) follow(own ownRun) {
 // maxBesideEvents is the most events that BesideEvents returns: as many as a page keeps.
 const maxBesideEvents = 50_000
 
-// BesideEvents returns that run's events after seq `after`, one a line. It fails with ErrTooLong if there are too many to keep.
+// BesideEvents returns the events of the other algorithm's run after seq `after`, one per line. It fails with ErrTooLong if there are too many to keep.
 func (s *Session) BesideEvents(ctx context.Context, after uint64) ([]byte, error) {
 	run, _, err := s.Beside(ctx)
 	if err != nil {
@@ -179,7 +182,8 @@ func (b *sideBySide) remove(sub *Subscriber) (last bool) {
 	if b == nil {
 		return false
 	}
-	if delete(b.subs, sub); len(b.subs) == 0 {
+	delete(b.subs, sub)
+	if len(b.subs) == 0 {
 		b.stopRebuilding()
 	}
 	return len(b.subs) == 0
@@ -208,7 +212,7 @@ func (s *Session) SubscribeBeside(ctx context.Context) (*Subscriber, error) {
 	return sub, nil
 }
 
-// Beside returns that run up to the present, and a keyframe of it.
+// Beside returns the other algorithm's run up to the present, and a keyframe of it.
 func (s *Session) Beside(ctx context.Context) (run sim.Scenario, frame []byte, err error) {
 	var k *keyframe
 	err = s.withOtherRun(ctx, true, func(a *actor, o *otherRun) error {

@@ -41,7 +41,7 @@ type otherRun struct {
 	cluster *sim.Cluster
 	actions []sim.Action // those that were possible here
 	skipped []sim.Action // the latest of those that only the session's own cluster carried out
-	had     int          // how many of the session's actions it has had
+	had     int          // how many of the session's actions it has applied or skipped
 	of      string       // the session's epoch that it follows
 	meter   *budget.Meter
 	latest  latestKeyframe
@@ -129,7 +129,8 @@ func (s *Session) withOtherRun(ctx context.Context, reuse bool, f func(*actor, *
 		var own func() (sim.Scenario, error)
 		err := s.live.read(ctx, func(a *actor) (err error) {
 			a.present()
-			if a.followBeside(); reuse && a.sideBySide != nil && !a.sideBySide.isBehind() {
+			a.followBeside()
+			if reuse && a.sideBySide != nil && !a.sideBySide.isBehind() {
 				return f(a, a.sideBySide.run)
 			}
 			if other == nil || !other.leadsTo(a.ownRun()) {
@@ -153,7 +154,8 @@ func (s *Session) withOtherRun(ctx context.Context, reuse bool, f func(*actor, *
 				return err
 			}
 			budget.From(ctx).Spend(budget.Action * budget.Units(len(run.Actions)))
-			return other.play(ctx, timeline.Position{At: run.Until, Actions: len(run.Actions)}, func(i int) (sim.Action, error) { return run.Actions[i], nil })
+			end := timeline.Position{At: run.Until, Actions: len(run.Actions)}
+			return other.play(ctx, end, func(i int) (sim.Action, error) { return run.Actions[i], nil })
 		}); err != nil {
 			return err
 		}

@@ -113,8 +113,10 @@ func parseCommand(raw []byte) (command, *sim.Refusal) {
 	case cmd.do == doPlay || cmd.do == doPause || cmd.do == doPace || cmd.do == doStepBack:
 		return cmd, onlyFields(cmd.do, fields)
 	case cmd.do == doStep:
-		if within, ok := fields["within"]; ok && (json.Unmarshal(within, &cmd.within) != nil || cmd.within == nil || *cmd.within < 0) {
-			return cmd, badCommand(`"within" must be a non-negative simulated duration in µs, not %.40s`, within)
+		if within, ok := fields["within"]; ok {
+			if err := json.Unmarshal(within, &cmd.within); err != nil || cmd.within == nil || *cmd.within < 0 {
+				return cmd, badCommand(`"within" must be a non-negative simulated duration in µs, not %.40s`, within)
+			}
 		}
 		return cmd, onlyFields(cmd.do, fields, "within")
 	case cmd.do == doUndo:
@@ -181,7 +183,8 @@ func (cmd *command) parseMove(fields map[string]json.RawMessage) *sim.Refusal {
 			return badCommand(`"jump" needs "to", which is "election", "commit", "fault" or "violation"`)
 		}
 		var known bool
-		if cmd.mark, known = timeline.MarkNamed(to); !known {
+		cmd.mark, known = timeline.MarkNamed(to)
+		if !known {
 			return badCommand(`"to" must be "election", "commit", "fault" or "violation", not %.40q`, to)
 		}
 		if back, given := fields["back"]; given {

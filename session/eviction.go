@@ -90,7 +90,8 @@ func nextExpiry(sessions *registry, idleExpiry, limit time.Duration) time.Durati
 func (s *instance) evict() {
 	watched := false
 	err := s.peek(s.manager.ctx, func(a *actor) error {
-		if watched = !a.viewers.empty(); !watched {
+		watched = !a.viewers.empty()
+		if !watched {
 			a.lifetime.abandon()
 		}
 		return nil

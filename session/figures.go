@@ -6,20 +6,20 @@ import (
 	"raftplayground/internal/process/stats"
 )
 
-// Figures tell an operator how a server is doing: its present load, and what has happened since it started.
+// Figures are a server's metrics: its current load, and counts since it started.
 type Figures struct {
 	Playing, Paused, Unwatched int // clusters in memory: only those with viewers can play
 	Resuming                   int // clusters in memory whose stored run is still being replayed
 	Resting                    int // clusters that are stored and not in memory
 	Viewers                    int
-	Limits                     []Shortage // what is used of each limit; of a limit for each of many, by the one that uses most
+	Limits                     []Shortage // usage of each limit; for one per address or session, the highest
 	Newcomers                  bool       // whether a new cluster can be created now
 
 	Commands uint64            // executed
 	Refused  map[string]uint64 // commands refused, by code
-	Streams  map[string]uint64 // streams begun, by one of the names below
-	Panics   uint64            // clusters that a fault of the simulation has ended
-	Lateness stats.Spread      // how long after its time a playing cluster was advanced
+	Streams  map[string]uint64 // streams started, by the Stream constants below
+	Panics   uint64            // clusters ended by a panic in the simulation
+	Lateness stats.Spread      // the lag of playing clusters' ticks
 
 	RefusedResumes uint64 // attempts to resume a cluster that a limit has refused
 }
@@ -32,7 +32,7 @@ const (
 	StreamBehind  = "behind"  // it read too slowly for the events, so it gets the whole state
 )
 
-// counters are the part of the figures that sessions count themselves.
+// counters are the metrics that sessions update themselves.
 type counters struct {
 	commands atomic.Uint64
 	refused  stats.Names
@@ -52,7 +52,7 @@ func (c *counters) reply(r Reply) Reply {
 	return r
 }
 
-// Figures returns the present figures.
+// Figures returns the current metrics.
 func (m *Manager) Figures() Figures {
 	_, full := m.Capacity()
 	f := Figures{
@@ -61,7 +61,8 @@ func (m *Manager) Figures() Figures {
 		Panics: m.counts.panics.Load(), Lateness: m.overload.lags.Read(), RefusedResumes: m.counts.refusedResumes.Load(),
 	}
 	f.Resting = m.store.Count()
-	f.Viewers, f.Limits = m.admission.viewerCount(), append(m.admission.usage(f.Resting), m.memory.shortage())
+	f.Viewers = m.admission.viewerCount()
+	f.Limits = append(m.admission.usage(f.Resting), m.memory.shortage())
 	for s := range m.registry.all {
 		if s.activity.stored.Load() {
 			f.Resting--

@@ -136,7 +136,8 @@ func (fc *forecaster) simulate(present *sim.Cluster, f *forecast, until time.Tim
 			at = earlier(at, later(f.pace.next, f.end))
 		}
 		c.RunUntil(scale.clusterTime(at))
-		if f.end = at; f.pace.on && f.pace.steer(c, &scale, at) {
+		f.end = at
+		if f.pace.on && f.pace.steer(c, &scale, at) {
 			f.scales = append(f.scales, scale)
 		}
 	}

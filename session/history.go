@@ -16,7 +16,7 @@ type batch struct {
 
 func (b *batch) empty() bool { return len(b.ends) == 0 }
 
-// batches are free for reuse: a session needs one for a moment, once a second or more.
+// batches are pooled, because each playing session needs one briefly, at least once a second.
 var batches = sync.Pool{New: func() any { return new(batch) }}
 
 // reset empties the batch. Its memory goes to the next one that needs some, unless it was a large burst.
@@ -88,8 +88,7 @@ func (c chunk) each(yield func(event []byte) error) error {
 	return nil
 }
 
-// historyBytes is how much of its last events a session keeps at least, if there is so much: for viewers that reconnect at once, and
-// for the first page, which asks for what it has missed.
+// historyBytes is the minimum size of the recent events that a session keeps. They serve viewers that reconnect quickly, and a new page that asks for the events that it missed.
 const historyBytes = 2 << 10
 
 // history keeps the last events of a session, in whole chunks. Older ones are replayed.

@@ -44,7 +44,8 @@ type hold struct {
 
 func (h *hold) observe(e *sim.Event) {
 	if e.Action != nil {
-		h.used, h.electionRequested = 0, e.Action.Do == sim.DoTimeout
+		h.used = 0
+		h.electionRequested = e.Action.Do == sim.DoTimeout
 	}
 	switch {
 	case clusterfacts.StartsElection(e):
@@ -64,7 +65,8 @@ func (h *hold) observe(e *sim.Event) {
 	case e.Kind == sim.Invoked && !e.Operation.Workload:
 		h.write = clusterfacts.FollowWrite(e.Operation)
 	case e.Paxos != nil && h.write.Fate != "" && !h.write.WasOverwritten: // Multi-Paxos has no event for an overwrite
-		if h.write.Observe(e); h.write.WasOverwritten {
+		h.write.Observe(e)
+		if h.write.WasOverwritten {
 			h.turn(overwritten, e.At)
 		}
 	}
@@ -98,5 +100,8 @@ func votesAreMoving(c *sim.Cluster) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(c.InFlight(), func(m *sim.Message) bool { _, ok := candidateOf(m); return ok && m.Dies == "" })
+	return slices.ContainsFunc(c.InFlight(), func(m *sim.Message) bool {
+		_, isElection := candidateOf(m)
+		return isElection && m.Dies == ""
+	})
 }

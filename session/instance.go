@@ -41,7 +41,8 @@ func (s *instance) start(a *actor) error {
 	s.activity.update(a)
 	s.lock.held <- struct{}{}
 	if a.loading != nil {
-		s.lock.loaded, s.lock.first = make(chan struct{}), make(chan struct{}, 1)
+		s.lock.loaded = make(chan struct{})
+		s.lock.first = make(chan struct{}, 1)
 		s.lock.hurry = a.loading.hurry
 	}
 	err := s.own()
@@ -199,7 +200,8 @@ func (s *instance) finishLoading() {
 		return
 	}
 	s.run(func(a *actor) {
-		if a.finishLoading(); a.persistence.lost == nil {
+		a.finishLoading()
+		if a.persistence.lost == nil {
 			s.activity.update(a)
 			s.logResumed(a.seq(), a.timeline.Count())
 			close(s.lock.loaded)

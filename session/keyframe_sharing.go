@@ -44,7 +44,8 @@ func (l *latestKeyframe) follow(events []byte) {
 	if k == nil {
 		return
 	}
-	if k.bytesSince += len(events); !k.isLarge() || len(k.since) == maxFramesSince || k.bytesSince > maxBytesSince {
+	k.bytesSince += len(events)
+	if !k.isLarge() || len(k.since) == maxFramesSince || k.bytesSince > maxBytesSince {
 		l.forget()
 		return
 	}
@@ -79,7 +80,8 @@ func (k *keyframe) addReceiver(quota *budget.Quota) bool {
 func (k *keyframe) removeReceiver(quota *budget.Quota) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.receivers--; k.receivers == 0 {
+	k.receivers--
+	if k.receivers == 0 {
 		quota.Return(k.cost(quota))
 	}
 }

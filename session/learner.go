@@ -9,7 +9,7 @@ import (
 	"raftplayground/lesson"
 )
 
-// Study says which lesson a session is of, and for whom.
+// Study identifies a session's lesson and learner.
 type Study struct {
 	// Lesson is the session's variant of the lesson. It is nil if the lesson no longer exists.
 	Lesson *lesson.Lesson

@@ -56,7 +56,8 @@ func (m *Manager) lessonWith(name, step string) *lesson.Lesson {
 
 // openLesson returns the run that leads to the beginning of a step, or of the lesson if the step is empty.
 func (m *Manager) openLesson(ctx context.Context, r Request) (l *lesson.Lesson, step *lesson.Step, run sim.Scenario, err error) {
-	if l = m.lessonWith(r.Lesson, r.Step); l == nil {
+	l = m.lessonWith(r.Lesson, r.Step)
+	if l == nil {
 		return nil, nil, run, fmt.Errorf("%w: unknown lesson %.40q", ErrInvalid, r.Lesson)
 	}
 	name, id := l.Name, r.Step
@@ -66,7 +67,8 @@ func (m *Manager) openLesson(ctx context.Context, r Request) (l *lesson.Lesson, 
 	l = l.WithSeeds(r.Seeds)
 	step = l.Steps[0]
 	if id != "" {
-		if step = l.Step(id); step == nil {
+		step = l.Step(id)
+		if step == nil {
 			return nil, nil, run, fmt.Errorf("%w: lesson %q has no step %.40q", ErrInvalid, name, id)
 		}
 	}

@@ -2,7 +2,7 @@ package session
 
 import "log/slog"
 
-// Shortage is what is used of a limit.
+// Shortage is the current usage of a limit.
 type Shortage struct {
 	Limit Limit
 	Used  int
@@ -12,16 +12,16 @@ type Shortage struct {
 // IsNear reports whether at least nine tenths of the limit are used.
 func (s Shortage) IsNear() bool { return isNear(s.Used, s.Max) }
 
-// Warning logs that a limit is nearly reached, and again only after use has dropped below eight tenths. The zero value is ready for
-// use. Whoever has it guards it.
+// Warning logs that a limit is nearly reached, and logs it again only after usage has dropped below 80%. The zero value is ready to use. It is not safe for concurrent use.
 type Warning struct{ given bool }
 
-// Update logs the warning if it is due. The cure tells an operator what to do, and of is whose limit it is, as attributes of the log.
-func (w *Warning) Update(log *slog.Logger, s Shortage, cure string, of ...any) {
+// Update logs the warning if it is due. hint tells an operator what to do, and attrs are log attributes that say whose limit it is.
+func (w *Warning) Update(log *slog.Logger, s Shortage, hint string, attrs ...any) {
 	switch {
 	case s.IsNear() && !w.given:
 		w.given = true
-		log.Warn("a limit is nearly reached", "limit", string(s.Limit), "used", s.Used, "max", s.Max, "cure", cure, slog.Group("", of...))
+		log.Warn("a limit is nearly reached",
+			"limit", string(s.Limit), "used", s.Used, "max", s.Max, "cure", hint, slog.Group("", attrs...))
 	case s.Used*10 < s.Max*8:
 		w.given = false
 	}
@@ -40,7 +40,7 @@ var hints = map[Limit]string{
 }
 
 // isNear reports whether at least nine tenths of a limit are used.
-func isNear(used, most int) bool { return used*10 >= most*9 }
+func isNear(used, limit int) bool { return used*10 >= limit*9 }
 
 // limitKey identifies a limit that is nearly reached, of the server or of one address.
 type limitKey struct {
@@ -49,13 +49,13 @@ type limitKey struct {
 }
 
 // warn updates the warning about a limit. The caller holds mu.
-func (ad *admission) warn(what limitKey, used, most int) {
-	var of []any
+func (ad *admission) warn(what limitKey, used, allowed int) {
+	var attrs []any
 	if what.address != "" {
-		of = []any{"client", what.address}
+		attrs = []any{"client", what.address}
 	}
 	w := ad.warned[what]
-	w.Update(ad.log, Shortage{what.limit, used, most}, hints[what.limit], of...)
+	w.Update(ad.log, Shortage{what.limit, used, allowed}, hints[what.limit], attrs...)
 	ad.warned[what] = w
 	if !w.given {
 		delete(ad.warned, what)
@@ -68,8 +68,11 @@ const scanPerArrival = 100
 
 // warnOfSessions counts only sessions with viewers, since the others can be suspended. The caller holds mu.
 func (ad *admission) warnOfSessions(address string) {
-	if isNear(ad.sessions, ad.limits.Sessions) || address != "" && isNear(ad.perAddress[address], ad.limits.SessionsPerAddress) {
-		if ad.scanDebt -= scanPerArrival; ad.scanDebt > 0 {
+	serverNearLimit := isNear(ad.sessions, ad.limits.Sessions)
+	addressNearLimit := address != "" && isNear(ad.perAddress[address], ad.limits.SessionsPerAddress)
+	if serverNearLimit || addressNearLimit {
+		ad.scanDebt -= scanPerArrival
+		if ad.scanDebt > 0 {
 			return
 		}
 		ad.scanDebt = ad.sessions
@@ -82,17 +85,18 @@ func (ad *admission) warnOfSessions(address string) {
 	if address == "" {
 		return
 	}
-	if used = ad.perAddress[address]; isNear(used, ad.limits.SessionsPerAddress) {
+	used = ad.perAddress[address]
+	if isNear(used, ad.limits.SessionsPerAddress) {
 		used = ad.watched(address)
 	}
 	ad.warn(limitKey{LimitSessionsPerAddress, address}, used, ad.limits.SessionsPerAddress)
 }
 
 // warnOf updates the warning about a limit of the whole server.
-func (ad *admission) warnOf(limit Limit, used, most int) {
+func (ad *admission) warnOf(limit Limit, used, allowed int) {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
-	ad.warn(limitKey{limit: limit}, used, most)
+	ad.warn(limitKey{limit: limit}, used, allowed)
 }
 
 // watched counts the sessions with viewers, among those of one address or, if address is empty, among all.
@@ -114,23 +118,24 @@ func (ad *admission) viewerCount() int {
 
 // usage returns how much of each limit is in use. For a limit per address or session, it reports the largest user.
 func (ad *admission) usage(journals int) []Shortage {
-	all, watched, fullest, most := 0, map[string]int{}, 0, 0
+	var all, mostSessions, mostViewers int
+	watched := map[string]int{} // by address
 	for s := range ad.registry.all {
 		if !s.activity.watched.Load() {
 			continue
 		}
 		all++
-		most = max(most, int(s.activity.viewers.Load()))
+		mostViewers = max(mostViewers, int(s.activity.viewers.Load()))
 		if s.address != "" {
 			watched[s.address]++
-			fullest = max(fullest, watched[s.address])
+			mostSessions = max(mostSessions, watched[s.address])
 		}
 	}
 	return []Shortage{
 		{LimitSessions, all, ad.limits.Sessions},
-		{LimitSessionsPerAddress, fullest, ad.limits.SessionsPerAddress},
+		{LimitSessionsPerAddress, mostSessions, ad.limits.SessionsPerAddress},
 		{LimitViewers, ad.viewerCount(), ad.limits.Viewers},
-		{LimitViewersPerSession, most, ad.limits.ViewersPerSession},
+		{LimitViewersPerSession, mostViewers, ad.limits.ViewersPerSession},
 		{LimitReplays, len(ad.replays), ad.limits.Replays},
 		{LimitJournals, journals, ad.limits.Journals},
 	}

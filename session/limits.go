@@ -14,7 +14,7 @@ import (
 // Start from DefaultLimits.
 type Limits struct {
 	Sessions           int           // in memory at the same time
-	SessionsPerAddress int           // in memory at the same time, created or woken from one client address
+	SessionsPerAddress int           // in memory at the same time, created or resumed from one client address
 	Viewers            int           // at the same time, of all sessions
 	ViewersPerSession  int           // at the same time
 	Replays            int           // at the same time, of all sessions: reads of events that are no longer in memory
@@ -70,8 +70,7 @@ const (
 	clustersPerProcessor = 2500
 )
 
-// LimitsFor returns the limits for a server that may take so much memory, in bytes, and so many processors. Without a known memory
-// they are DefaultLimits.
+// LimitsFor returns the limits for a server with the given bytes of memory and number of CPUs. If the memory is unknown, it returns DefaultLimits.
 func LimitsFor(memory int64, processors int) Limits {
 	l := DefaultLimits()
 	if memory <= 0 {
@@ -94,7 +93,7 @@ const (
 	LimitViewersPerSession  Limit = "viewersPerSession"
 	LimitReplays            Limit = "replays"
 	LimitJournals           Limit = "journals"
-	LimitBusy               Limit = "busy"   // not a number: the clusters that play are late
+	LimitBusy               Limit = "busy"   // playing clusters are lagging; this limit has no fixed number
 	LimitMemory             Limit = "memory" // of all loaded clusters, in megabytes
 )
 

@@ -94,7 +94,10 @@ func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
 	if err != nil {
 		return nil, err
 	}
-	events, branches, replayed := a.seq(), len(a.playback().branches), a.loading == nil // after start, the actor needs the lock
+	// Read these now: after start, using the actor requires the lock.
+	events := a.seq()
+	branches := len(a.playback().branches)
+	replayed := a.loading == nil
 	if err := s.start(a); err != nil {
 		return nil, err
 	}
@@ -169,7 +172,8 @@ func (r *registry) beginLoad(name, address string) (load *pendingLoad, first boo
 		close(load.done)
 		return load, false
 	}
-	if load = r.loading[name]; load != nil {
+	load = r.loading[name]
+	if load != nil {
 		return load, false
 	}
 	load = &pendingLoad{address: address, done: make(chan struct{})}

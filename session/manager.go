@@ -93,7 +93,8 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	memory := budget.Memory(limits.Memory)
 	m.memory = newClusterMemory(ctx, memory.Clusters(), m.admission)
-	m.keyframes.Limit, m.loads = memory.Keyframes(), make(budget.Slots, max(2, memory.Handlers()))
+	m.keyframes.Limit = memory.Keyframes()
+	m.loads = make(budget.Slots, max(2, memory.Handlers()))
 	m.store = persist.InMemory(ctx, m.storeOptions())
 	return m
 }

@@ -111,7 +111,8 @@ func (cm *clusterMemory) admit(s *instance, a *actor, c claim) error {
 	if heapFull && s.size.isLarge() { // it has to replace another one
 		ceiling = min(ceiling, max(a.bytes, cm.used.Load()-a.bytes))
 	}
-	if cm.reclaim(ceiling); cm.used.Load() > ceiling {
+	cm.reclaim(ceiling)
+	if cm.used.Load() > ceiling {
 		s.size.release(cm)
 		return cm.limitError()
 	}
@@ -168,7 +169,9 @@ func (z *clusterSize) isLarge() bool { return z.bytes.Load() > largeCluster }
 
 // update measures the cluster if it may have changed much.
 func (z *clusterSize) update(cm *clusterMemory, a *actor) {
-	if a.viewers.epoch != z.epoch || a.seq()-z.seq >= measureEvery || z.loading != (a.snapshot != nil) || z.beside != (a.sideBySide != nil) {
+	moved := a.viewers.epoch != z.epoch || a.seq()-z.seq >= measureEvery
+	partsChanged := z.loading != (a.snapshot != nil) || z.beside != (a.sideBySide != nil)
+	if moved || partsChanged {
 		z.measure(cm, a)
 	}
 	z.relieve(cm, a)
@@ -207,7 +210,10 @@ func (z *clusterSize) measure(cm *clusterMemory, a *actor) {
 	if a.sideBySide != nil {
 		a.sideBySide.run.cluster.Memory(&l)
 	}
-	z.seq, z.epoch, z.loading, z.beside = a.seq(), a.viewers.epoch, a.snapshot != nil, a.sideBySide != nil
+	z.seq = a.seq()
+	z.epoch = a.viewers.epoch
+	z.loading = a.snapshot != nil
+	z.beside = a.sideBySide != nil
 	z.spacing.Store(0)
 	a.bytes = int64(l.Bytes())
 	cm.used.Add(a.bytes - z.bytes.Swap(a.bytes))

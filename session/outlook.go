@@ -24,7 +24,7 @@ type outlookServer struct {
 	asks bool // it leads, and a read waits for its next round of heartbeats
 }
 
-// outlooks are free for reuse: each playing session needs one several times a second.
+// outlooks are pooled, because each playing session needs one several times a second.
 var outlooks = sync.Pool{New: func() any { return new(outlook) }}
 
 func look(c *sim.Cluster) *outlook {
@@ -46,7 +46,7 @@ func (o *outlook) reachesMajority(id raft.NodeID) bool {
 	return clusterfacts.Reach(o.c, id, &o.servers[id].Conf).Reached
 }
 
-// forget ends the use of an outlook.
+// forget returns the outlook to its pool. It must not be used afterward.
 func (o *outlook) forget() {
 	*o = outlook{}
 	outlooks.Put(o)
@@ -55,7 +55,10 @@ func (o *outlook) forget() {
 // all iterates over the servers, including crashed ones.
 func (o *outlook) all() func(func(raft.NodeID, *outlookServer) bool) {
 	return func(yield func(raft.NodeID, *outlookServer) bool) {
-		for id := 1; id <= o.c.Count() && yield(raft.NodeID(id), &o.servers[id]); id++ {
+		for id := 1; id <= o.c.Count(); id++ {
+			if !yield(raft.NodeID(id), &o.servers[id]) {
+				return
+			}
 		}
 	}
 }
@@ -95,7 +98,7 @@ func (o *outlook) deadlines() (timeout, heartbeat raft.Micros) {
 				hears(peer.ID, s.CurrentTerm, next+o.cfg.Latency)
 			}
 		}
-		if o.cfg.Algorithm == sim.MultiPaxos { // a leader keeps no progress of each
+		if o.cfg.Algorithm == sim.MultiPaxos { // its leaders have no Peers
 			for _, peer := range s.Conf.Voters {
 				if peer != id && clusterfacts.Open(o.c, id, peer) {
 					hears(peer, s.CurrentTerm, next+o.cfg.Latency)
@@ -114,7 +117,7 @@ func (o *outlook) deadlines() (timeout, heartbeat raft.Micros) {
 	return timeout, heartbeat
 }
 
-// written reports whether more is committed than the entry with which Raft's first leader begins.
+// written reports whether anything is committed other than the no-op of Raft's first leader.
 func (o *outlook) written() bool {
 	blank := raft.Index(1)
 	if o.cfg.Algorithm == sim.MultiPaxos {
@@ -128,7 +131,7 @@ func (o *outlook) written() bool {
 	return false
 }
 
-// nextVote returns when a candidate that has been given votes, but too few so far, hears the next answer; raft.Never if there is none.
+// nextVote returns when the next reply reaches a candidate that has some votes but no majority yet, or raft.Never.
 func (o *outlook) nextVote() raft.Micros {
 	next := raft.Never
 	for _, m := range o.c.InFlight() {
@@ -141,7 +144,7 @@ func (o *outlook) nextVote() raft.Micros {
 	return next
 }
 
-// writing returns how much longer the disks write; 0 if they don't.
+// writing returns the time until the disks finish their pending writes, or 0 if they are idle.
 func (o *outlook) writing() (rest raft.Micros) {
 	for id := range o.all() {
 		if busy := o.c.DiskBusyUntil(id) - o.c.Now(); busy > rest && o.reachesMajority(id) {

@@ -59,7 +59,10 @@ func (d *overloadDetector) count(lag time.Duration) (changed bool) {
 	if time.Since(d.windowStart) >= lagWindow {
 		behind := d.ticks >= minSamples && d.late*lateRatio > d.ticks
 		changed = behind != d.behind
-		d.windowStart, d.ticks, d.late, d.behind = time.Now(), 0, 0, behind
+		d.windowStart = time.Now()
+		d.ticks = 0
+		d.late = 0
+		d.behind = behind
 	}
 	d.ticks++
 	if lag > earlyLag {

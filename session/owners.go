@@ -7,15 +7,15 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Owners say which process has a session, when several serve the same ones. Without them this process has all.
+// Owners decides which process owns a session when several replicas share a store. Without Owners, this process owns all sessions.
 type Owners interface {
 	// Own makes this process the owner of a name until release is called. It fails if another process has it.
 	Own(ctx context.Context, name string) (release func(), err error)
 	// Take is Own for a name that another process may have, which loses it.
 	Take(ctx context.Context, name string) (release func(), err error)
-	// InTouch reports whether this process may accept commands. Without that, another one may have its sessions by now.
+	// InTouch reports whether this process may accept commands. If not, another one may have taken its sessions.
 	InTouch() bool
-	// OnLost makes it call a function for each name that this process owned and has lost.
+	// OnLost registers a function to call for each name that this process loses.
 	OnLost(lost func(name string))
 }
 

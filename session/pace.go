@@ -8,91 +8,109 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// A session can be shown at the pace of what happens: votes and entries slowly enough to follow each message with the
-// eye, and what lies between them fast. How long things take in cluster time follows from the cluster's settings. These
-// are the times that they shall take on the wall.
+// Automatic pacing shows votes and entries slowly enough to follow each message, and the time between them quickly. How long things take in cluster time depends on the cluster's settings. These constants are how long they should take in wall time.
 const (
-	tellTime  = time.Second             // a typical message that tells something
-	firstTell = 2000 * time.Millisecond // the same for a visitor who has not seen it before, with a sentence to read beside it
-	firstAsk  = 2500 * time.Millisecond // what a client asks, for such a visitor: it is the first time that anybody does
-	firstVote = 900 * time.Millisecond  // a vote for such a visitor
-	firstBeat = 900 * time.Millisecond  // a heartbeat for such a visitor
-	countTime = 600 * time.Millisecond  // from one vote to the next, for such a visitor
-	slowest   = 1500 * time.Millisecond // the slowest of them
+	tellTime  = time.Second             // a typical message that changes something
+	slowest   = 1500 * time.Millisecond // the slowest such message
 	beatTime  = 350 * time.Millisecond  // a typical heartbeat
 	idleTime  = 1200 * time.Millisecond // the longest interval between heartbeats
 	waitTime  = 1200 * time.Millisecond // the longest election timeout, except for its end
-	vainTime  = 4 * time.Second         // the same while clients ask in vain
-	brakeTime = 250 * time.Millisecond  // the time constant for slowing down before something that is foreseen
+	vainTime  = 4 * time.Second         // the same, while clients are looking for a leader
+	brakeTime = 250 * time.Millisecond  // the time constant for slowing down before a predicted event
+
+	// These apply to a new visitor, who also has captions to read.
+	firstTell = 2000 * time.Millisecond // a message that changes something
+	firstAsk  = 2500 * time.Millisecond // a client's request
+	firstVote = 900 * time.Millisecond  // a vote
+	firstBeat = 900 * time.Millisecond  // a heartbeat
+	countTime = 600 * time.Millisecond  // from one vote's arrival to the next
 )
 
-// timeoutEnd is how much of an election timeout is shown in the time of a message, so that one sees it run out. The unit
-// is the time of a typical message.
+// timeoutEnd is the last part of an election timeout, in multiples of a typical message's latency. It takes as much wall time as one message, so that viewers see the timer run out.
 const timeoutEnd = 1.75
 
-// firstEnd shows it to a new visitor more slowly: there is much to read before the first election.
+// firstEnd slows that part further for a new visitor, who has a lot to read before the first election.
 const firstEnd = timeoutEnd / 3
 
-// countStep is the shortest time between two votes that is still stretched to countTime. For it alone the cluster runs more slowly than
-// MinSpeed.
+// countStep is the shortest time between two votes that is still stretched to countTime. This is the only case in which paceOf returns less than MinSpeed.
 const countStep raft.Micros = 200
 
-// paceOf returns the speed that suits what happens in a cluster now. It applies until the given time, or until
-// something happens. To a visitor all up to the first write that is committed is shown more slowly than what follows.
+// paceTargets are the wall times that each kind of message should take.
+type paceTargets struct {
+	message, vote, heartbeat time.Duration
+	timeoutEnd               float64 // the speed at the end of an election timeout, relative to a message's
+}
+
+var (
+	usualPace = paceTargets{message: tellTime, vote: tellTime, heartbeat: beatTime, timeoutEnd: timeoutEnd}
+	introPace = paceTargets{message: firstTell, vote: firstVote, heartbeat: firstBeat, timeoutEnd: firstEnd}
+)
+
+// paceOf returns the speed that suits what is happening in a cluster. It applies until the returned time, or until the next event. For a new visitor, everything up to the first committed write is slower.
 func paceOf(c *sim.Cluster, visit bool) (speed float64, until raft.Micros) {
-	o, tellTime, voteTime, beatTime, ending := look(c), tellTime, tellTime, beatTime, timeoutEnd
+	o := look(c)
 	defer o.forget()
-	first := visit && !o.written()
-	if first {
-		tellTime, voteTime, beatTime, ending = firstTell, firstVote, firstBeat, firstEnd
+	intro := visit && !o.written()
+	target := usualPace
+	if intro {
+		target = introPace
 	}
-	message, timeout := typical(&o.cfg.Network, 0), float64(o.cfg.ElectionTimeout[1])
-	tell, beat := over(message, tellTime), over(message, beatTime)
+	latency := typical(&o.cfg.Network, 0)
+	timeout := float64(o.cfg.ElectionTimeout[1])
+	messageSpeed := over(latency, target.message)
+	heartbeatSpeed := over(latency, target.heartbeat)
 	if c.IsManual() {
-		return inRange(beat), raft.Never
+		return inRange(heartbeatSpeed), raft.Never
 	}
 
-	expires, beats := o.deadlines()
-	expected := append(make([]slowdown, 0, 3), slowdown{expires - raft.Micros(timeoutEnd*message), ending * tell})
-	speed, vain := beat, beat
+	nextTimeout, nextHeartbeat := o.deadlines()
+	beforeTimeout := slowdown{at: nextTimeout - raft.Micros(timeoutEnd*latency), to: target.timeoutEnd * messageSpeed}
+	expected := append(make([]slowdown, 0, 3), beforeTimeout)
+	speed = heartbeatSpeed
+	minMessageSpeed := heartbeatSpeed // without a leader, clients' retries must not slow the wait too much
 	switch {
 	case o.led:
-		speed, vain = max(beat, over(float64(o.cfg.Heartbeat), idleTime)), 0
-		expected = append(expected, slowdown{beats, beat}, slowdown{c.NextRequest(), tell})
-	case expires != raft.Never:
-		speed, vain = max(beat, over(timeout, waitTime)), over(timeout, vainTime)
+		speed = max(heartbeatSpeed, over(float64(o.cfg.Heartbeat), idleTime))
+		minMessageSpeed = 0
+		expected = append(expected, slowdown{nextHeartbeat, heartbeatSpeed}, slowdown{c.NextRequest(), messageSpeed})
+	case nextTimeout != raft.Never:
+		speed = max(heartbeatSpeed, over(timeout, waitTime))
+		minMessageSpeed = over(timeout, vainTime)
 	}
 	for _, s := range expected {
 		speed = min(speed, s.limit(c.Now()))
 	}
+
 	for _, m := range c.InFlight() {
-		switch takes := o.typicalFor(m); o.weigh(m) {
+		flight := o.typicalFor(m)
+		switch o.weigh(m) {
 		case minor:
-			speed = min(speed, over(takes, beatTime))
+			speed = min(speed, over(flight, target.heartbeat))
 		case news:
-			if _, server := m.From.Node(); first && !server {
-				speed = min(speed, over(takes, firstAsk))
+			if _, fromServer := m.From.Node(); intro && !fromServer {
+				speed = min(speed, over(flight, firstAsk))
 			}
-			speed = min(speed, max(vain, over(takes, tellTime)))
+			speed = min(speed, max(minMessageSpeed, over(flight, target.message)))
 		case ballot:
-			speed = min(speed, over(takes, voteTime))
+			speed = min(speed, over(flight, target.vote))
 		}
 	}
 	if write := o.writing(); write > 0 { // a message follows
-		speed = min(speed, over(max(message, float64(write)), tellTime))
+		speed = min(speed, over(max(latency, float64(write)), target.message))
 	}
-
-	speed, until = inRange(speed), raft.Never
-	if next := o.nextVote(); first && next != raft.Never { // or the deciding votes are counted before one sees it
+	speed = inRange(speed)
+	if next := o.nextVote(); intro && next != raft.Never { // otherwise the deciding votes arrive too fast to see
 		speed = min(speed, over(float64(max(next-c.Now(), countStep)), countTime))
 	}
+
+	until = raft.Never
 	for _, s := range expected {
 		until = min(until, s.begins(speed))
 	}
 	return speed, until
 }
 
-// over returns the speed at which so many µs of cluster time take the given time on the wall.
+// over returns the speed at which a span of cluster time, in µs, takes the given wall time.
 func over(micros float64, wall time.Duration) float64 {
 	return micros * float64(time.Microsecond) / float64(wall)
 }
@@ -118,9 +136,7 @@ func (s slowdown) begins(speed float64) raft.Micros {
 	return s.at - raft.Micros((speed-s.to)*float64(brakeTime/time.Microsecond))
 }
 
-// typical returns the time that stands for all messages on a link: the shortest and the longest differ from it by the
-// same factor, unless that makes the longest too slow. A message that takes longer than the link's own ones is given
-// by its time.
+// typical returns the geometric mean of a link's shortest and longest latency. The result is raised if the slowest message would otherwise take more than maxMessageTime. own is the latency of one particular message, which may exceed the link's, or 0.
 func typical(link *sim.Network, own raft.Micros) float64 {
 	shortest, longest := float64(link.Latency), float64(link.Latency+link.Jitter)
 	return max(math.Sqrt(shortest*longest), max(longest, float64(own))*float64(tellTime)/float64(slowest))

@@ -87,7 +87,8 @@ func (c claim) displaceable(sessions *registry, address string) (latest *instanc
 		return nil
 	}
 	for s := range sessions.all {
-		if s.activity.onlooker.Load() && (address == "" || s.address == address) && (latest == nil || s.began.After(latest.began)) {
+		eligible := s.activity.onlooker.Load() && (address == "" || s.address == address)
+		if eligible && (latest == nil || s.began.After(latest.began)) {
 			latest = s
 		}
 	}
@@ -98,7 +99,8 @@ func (c claim) displaceable(sessions *registry, address string) (latest *instanc
 func (s *instance) displace() {
 	stays := false
 	_ = s.peek(s.manager.ctx, func(a *actor) error { // it may have ended already
-		if stays = !a.isOnlooker(); !stays {
+		stays = !a.isOnlooker()
+		if !stays {
 			a.lifetime.end()
 		}
 		return nil

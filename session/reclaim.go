@@ -47,7 +47,8 @@ func (cm *clusterMemory) reclaim(target int64) {
 		return
 	}
 	defer cm.reclaiming.Release()
-	if cm.thinAll(target, thresholds[0].spacing); cm.used.Load() <= target {
+	cm.thinAll(target, thresholds[0].spacing)
+	if cm.used.Load() <= target {
 		return
 	}
 	cm.caches.drop()

@@ -35,7 +35,8 @@ func (s *Session) EventsUpTo(ctx context.Context, branch timeline.ID, after, lim
 		if err := yield(event); err != nil || limit == 0 {
 			return err
 		}
-		if left--; left == 0 {
+		left--
+		if left == 0 {
 			return errEnough
 		}
 		return nil
@@ -61,7 +62,8 @@ func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit u
 		if branch == Present {
 			young = a.seq() <= youngRun && a.bytes <= clusterBytes
 			var all bool
-			if kept, all = a.viewers.history.since(after, a.seq()); all {
+			kept, all = a.viewers.history.since(after, a.seq())
+			if all {
 				return nil
 			}
 		}
@@ -220,10 +222,9 @@ func (a *actor) replay(branch timeline.ID, after uint64) (*timeline.Replay, erro
 	return a.timeline.Replay(branch, after, true)
 }
 
-// Run replays a run from its beginning on the caller's goroutine, up to and including cluster time `at`; for timeline.Now it goes
-// on Present up to the moment shown, on another branch up to its end. begin gets the run's configuration and returns the observer of its events, which are only valid
-// during the call. end gets the cluster at the end of the run. It still holds the replay slot, so it must not block.
-// Run returns the error of end, and otherwise fails as Events does.
+// Run replays a run from its beginning on the caller's goroutine, up to and including cluster time `at`. timeline.Now means the moment shown on Present, and the end of any other branch.
+//
+// begin gets the run's configuration and returns an observer, whose events are only valid during each call. end gets the final cluster while the replay slot is still held, so it must not block. Run returns the error of end, and otherwise fails as Events does.
 func (s *Session) Run(ctx context.Context, branch timeline.ID, at raft.Micros, begin func(sim.Config) func(*sim.Event), end func(*sim.Cluster) error) error {
 	var moment *timeline.Moment
 	err := s.live.read(ctx, func(a *actor) (err error) {

@@ -32,10 +32,12 @@ func (m *Manager) load(name string) (*actor, error) {
 		return nil, err
 	}
 	a := newActor(m)
-	a.persistence.journal, a.persistence.hasWork = journal, persist.HasWork(journal)
+	a.persistence.journal = journal
+	a.persistence.hasWork = persist.HasWork(journal)
 	if snapshot != nil {
 		a.snapshot = snapshot
-		a.clock.autoplay, a.clock.pace.on = snapshot.Fresh, snapshot.Pace
+		a.clock.autoplay = snapshot.Fresh
+		a.clock.pace.on = snapshot.Pace
 		a.clock.setSpeed(storedSpeed(snapshot.Speed), snapshot.Now)
 		a.loading = m.replayInBackground(journal, snapshot.Seq, a.observe)
 		return a, nil
@@ -133,7 +135,9 @@ func (a *actor) finishLoading() {
 // adopt gives the actor its replayed run. If the run doesn't match the snapshot, viewers get it in a new epoch.
 func (a *actor) adopt(r storedRun) {
 	shown := a.snapshot
-	a.snapshot, a.loading, a.clock.limit = nil, nil, ""
+	a.snapshot = nil
+	a.loading = nil
+	a.clock.limit = ""
 	a.timeline, a.restartReason = r.Timeline, r.RestartReason
 	if r.Lesson != nil {
 		a.startLesson(r.lesson, *r.Lesson)

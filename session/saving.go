@@ -15,7 +15,7 @@ import (
 //   - A keyframe, once a minute and when the session is suspended (saveKeyframe).
 
 func (a *actor) savepoint() savepoint {
-	return savepoint{a.position(), timeline.NewSavepoint(a.timeline), a.clock.playing, a.timeline.Count(), len(a.progress.unsavedGoals())}
+	return savepoint{Mark: a.position(), timeline: timeline.NewSavepoint(a.timeline), playing: a.clock.playing, branches: a.timeline.Count(), unsavedGoals: len(a.progress.unsavedGoals())}
 }
 
 // commit stores the effect of a command: its action, if it has one, and its changes to the tree of branches. A command

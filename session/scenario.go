@@ -77,7 +77,8 @@ func (m *Manager) replayScenario(ctx context.Context, run sim.Scenario, observe 
 		defer release()
 		// An operator who allows longer scenarios gets a budget to match.
 		work := max(budget.Request, budget.Units(m.limits.ScenarioEvents)*(budget.Request/defaultScenarioEvents))
-		t, err = timeline.FollowContext(budget.With(ctx, work), run, uint64(m.limits.ScenarioEvents), m.limits.timeline(), observe, checkers()...)
+		maxEvents := uint64(m.limits.ScenarioEvents)
+		t, err = timeline.FollowContext(budget.With(ctx, work), run, maxEvents, m.limits.timeline(), observe, checkers()...)
 	}
 	if err != nil && ctx.Err() != nil {
 		return nil, context.Cause(ctx)

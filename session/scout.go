@@ -61,7 +61,8 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 			if refusal == nil {
 				refusal = a.refuseGrowth(&cmd)
 			}
-			if done = refusal != nil || !a.plan(&cmd); !done {
+			done = refusal != nil || !a.plan(&cmd)
+			if !done {
 				return nil
 			}
 			reply := Reply{ID: cmd.id, Seq: a.seq(), Refusal: refusal}
@@ -85,7 +86,7 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 	}
 }
 
-// plan gives a command that moves a scout, unless it has a valid one. It reports whether that scout needs to run.
+// plan creates a scout for a move command, unless the command has a valid one. It reports whether the scout needs to run.
 func (a *actor) plan(cmd *command) bool {
 	prepare := scouts[cmd.do]
 	if cmd.scout != nil && cmd.scout.Stale(a.timeline) {
@@ -95,7 +96,8 @@ func (a *actor) plan(cmd *command) bool {
 		return false
 	}
 	a.present()
-	if cmd.scout = prepare(a.timeline, cmd); cmd.scout == nil || cmd.scout.Refused() {
+	cmd.scout = prepare(a.timeline, cmd)
+	if cmd.scout == nil || cmd.scout.Refused() {
 		return false
 	}
 	if a.progress != nil {

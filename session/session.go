@@ -27,7 +27,7 @@ func (s *instance) handle(id, view string) *Session {
 type Position struct {
 	Epoch string // empty: it has none
 	After uint64
-	// Foretold means that the viewer wants to be told of events before they happen. See docs/reference/websocket.md.
+	// Foretold means that the viewer accepts forecasts of events. See docs/reference/websocket.md.
 	Foretold bool
 }
 
@@ -57,7 +57,8 @@ func (s *Session) join(ctx context.Context, readOnly, counted bool, from *Positi
 		return nil, err
 	}
 	sub := newSubscriber(s, readOnly)
-	sub.counted, sub.acceptsForecasts = counted, from != nil && from.Foretold
+	sub.counted = counted
+	sub.acceptsForecasts = from != nil && from.Foretold
 	enter := func(a *actor) error {
 		err := sub.attach(a, from)
 		if counted {

@@ -6,8 +6,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// The speed of a session that is shown at the pace of what happens changes in small steps, so that the movement stays
-// even. Slowing down takes fewer steps, because the first message must be seen as well.
+// Automatic pacing changes the speed in small steps, so that motion stays smooth. Slowing down takes fewer steps, so that viewers can follow the first message too.
 const (
 	steerEvery  = flushEvery
 	fasterBy    = 1.5
@@ -15,7 +14,7 @@ const (
 	unnoticedBy = 1.1 // a smaller change is not made
 )
 
-// pacer controls the speed of a session that is shown at the pace of what happens.
+// pacer controls the speed of a session with automatic pacing.
 type pacer struct {
 	on      bool
 	visit   bool      // the viewer is a new visitor
@@ -25,8 +24,7 @@ type pacer struct {
 	next    time.Time // when to check the speed again, unless something happens before
 }
 
-// steer takes the speed of a cluster's clock one step towards the pace of what happens, and reports whether it has changed. Of several
-// clusters that are shown together, the one in which most happens counts.
+// steer moves the speed one step toward the automatic pace, and reports whether it changed. If several clusters are shown together, the slowest pace applies.
 func (p *pacer) steer(c *sim.Cluster, scale *timescale, now time.Time, others ...*sim.Cluster) bool {
 	target, until := paceOf(c, p.visit)
 	limit, end := p.hold.limit(c)

@@ -19,8 +19,7 @@ func (m *Manager) KeepIn(journals journal.Journal) error {
 	return err
 }
 
-// DeletesUnused returns how long a stored session is kept that nobody uses. It is 0 if sessions are only kept in memory, until the
-// process ends.
+// DeletesUnused returns how long an unused session stays in the store. It is 0 if sessions are only kept in memory, until the process ends.
 func (m *Manager) DeletesUnused() time.Duration {
 	if !m.store.Durable() {
 		return 0
@@ -57,7 +56,7 @@ func (m *Manager) keep(r Request, s *Session, a *actor, o opening, done ...persi
 		}
 	}()
 	defer r.yield()()
-	if err := s.live.own(); err != nil { // at once, if the other servers can't be reached
+	if err := s.live.own(); err != nil { // fails early if the other replicas can't be reached
 		return err
 	}
 	origin := o.origin(s.live.name, s.live.address)

@@ -29,7 +29,7 @@ type Subscriber struct {
 	behind    bool        // frames were dropped: the next frame must be a keyframe
 	successor *Subscriber // receives the remaining replies after Replace
 	wake      chan struct{}
-	resting   func()    // wakes whoever rests; nil if nobody does
+	resting   func()    // the callback passed to Rest; nil once it has been called
 	receiving *keyframe // the last frame, if it counts against the quota for keyframes
 	closed    bool
 	once      sync.Once
@@ -98,8 +98,7 @@ func (s *Subscriber) Next(ctx context.Context) ([]byte, error) {
 	}
 }
 
-// Rest returns false if Next has a frame or an error to return. Otherwise it returns true, and wake is called once when that may have
-// changed. So nobody has to wait in Next. wake must not block.
+// Rest lets a caller wait for frames without blocking a goroutine in Next. It returns false if Next has a frame or an error to return. Otherwise it returns true, and calls wake once when that may have changed. wake must not block.
 func (s *Subscriber) Rest(wake func()) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -116,7 +115,7 @@ func (s *Subscriber) Rest(wake func()) bool {
 	return true
 }
 
-// Wake wakes whoever rests, or waits in Next.
+// Wake calls the callback passed to Rest, or wakes a goroutine that is waiting in Next.
 func (s *Subscriber) Wake() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -252,8 +251,8 @@ func (s *Subscriber) enqueue(q queued) {
 		s.successor.inherit(q.frame)
 		return
 	}
-	if !q.reply && !s.behind && len(s.queue) > 0 &&
-		(len(s.queue) >= maxQueuedFrames || s.bytes+q.size() > maxQueuedBytes) {
+	full := len(s.queue) >= maxQueuedFrames || len(s.queue) > 0 && s.bytes+q.size() > maxQueuedBytes
+	if full && !q.reply && !s.behind {
 		s.behind = true
 		s.keepReplies()
 	}

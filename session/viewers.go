@@ -40,7 +40,8 @@ func (v *viewers) checkLimit() error {
 }
 
 func (v *viewers) warnIfNearLimit(log *slog.Logger, session slog.LogValuer) {
-	v.limitWarning.Update(log, Shortage{LimitViewersPerSession, v.counted, v.limit}, hints[LimitViewersPerSession], "session", session)
+	usage := Shortage{LimitViewersPerSession, v.counted, v.limit}
+	v.limitWarning.Update(log, usage, hints[LimitViewersPerSession], "session", session)
 }
 
 func (v *viewers) add(sub *Subscriber) {

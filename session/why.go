@@ -73,7 +73,7 @@ func (s *Session) Why(ctx context.Context, q WhyQuery) (WhyResult, error) {
 	return found, err
 }
 
-// replay returns the cluster at the moment of the question, and its history unless the answer does without.
+// replay returns the cluster at the moment of the question, and its history if the answer needs it.
 func (q *WhyQuery) replay(ctx context.Context, whole, recent *timeline.Moment) (*sim.Cluster, *why.History, error) {
 	if recent != nil {
 		cluster, err := recent.Cluster(ctx, nil)
@@ -149,7 +149,8 @@ func (q *WhyQuery) query(c *sim.Cluster, h *why.History) (query why.Query, err e
 		query.Action, err = sim.ParseAction([]byte(q.Command))
 	case q.Op == 0 && h != nil:
 		var found bool
-		if query.Operation, found = h.OperationOf(q.Event); !found && q.Event != 0 && q.Question == why.Slow {
+		query.Operation, found = h.OperationOf(q.Event)
+		if !found && q.Event != 0 && q.Question == why.Slow {
 			err = badQuestion("event %d isn't part of a client's read or write, or hasn't happened by that moment", q.Event)
 		}
 	}

@@ -27,14 +27,14 @@ type checkpoint struct {
 	at      Position
 	seq     uint64
 	cluster *sim.Cluster // nil at the beginning of the run, which follows from the configuration
-	first   *beginning   // else nil
+	first   *beginning   // set only at the beginning of the run
 	end     bool         // kept because the branch ends here, regardless of the spacing
 }
 
-// beginning is what a run begins with.
+// beginning has what is needed to start the run again.
 type beginning struct {
 	config   sim.Config
-	checkers []sim.Checker // that have seen nothing yet
+	checkers []sim.Checker // unused copies, which have seen no events
 }
 
 // resume returns a cluster that continues from the checkpoint.
@@ -49,7 +49,7 @@ func (c *checkpoint) resume(observe func(*sim.Event)) *sim.Cluster {
 func (b *beginning) cluster(observe func(*sim.Event)) *sim.Cluster {
 	cluster, err := sim.New(b.config, observe, cloned(b.checkers)...)
 	if err != nil {
-		panic(err) // it was possible before
+		panic(err) // New has accepted the same configuration
 	}
 	return cluster
 }

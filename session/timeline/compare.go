@@ -146,10 +146,14 @@ func (c *Comparing) parting(ctx context.Context) (*Parting, error) {
 		}
 		p := &Parting{At: raft.Never}
 		if eventA != nil {
-			p.Seq, p.At, p.A = eventA.seq, eventA.at, eventA.text
+			p.Seq = eventA.seq
+			p.At = eventA.at
+			p.A = eventA.text
 		}
 		if eventB != nil {
-			p.Seq, p.At, p.B = eventB.seq, min(p.At, eventB.at), eventB.text
+			p.Seq = eventB.seq
+			p.At = min(p.At, eventB.at)
+			p.B = eventB.text
 		}
 		return p, nil
 	}
@@ -178,7 +182,10 @@ func (t *eventStream) add(e *sim.Event) {
 func (t *eventStream) next(ctx context.Context) (*encodedEvent, error) {
 	for len(t.waiting) == 0 && !t.ended {
 		t.ended = true // unless stop finds an event first
-		err := t.run(ctx, func() bool { t.ended = len(t.waiting) == 0; return !t.ended })
+		err := t.run(ctx, func() bool {
+			t.ended = len(t.waiting) == 0
+			return !t.ended
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -270,7 +277,8 @@ func (d *Difference) sameLogs() bool {
 		return true
 	}
 	d.LogFrom = start + raft.Index(same) + 1
-	a.Log, b.Log = append(a.Log, restA[same:]...), append(b.Log, restB[same:]...)
+	a.Log = append(a.Log, restA[same:]...)
+	b.Log = append(b.Log, restB[same:]...)
 	return false
 }
 

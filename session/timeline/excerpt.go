@@ -40,7 +40,9 @@ func (t *Timeline) Excerpt(id ID, at raft.Micros, r Range) (*Excerpt, error) {
 	if r.From < 0 {
 		r.From += r.To
 	}
-	path, to, e := b.path(), end, &Excerpt{}
+	path := b.path()
+	to := end
+	e := &Excerpt{}
 	if last := nearest(path, end); r.To < end.At && last.seq > shortRun {
 		to, e.end = Position{r.To, math.MaxInt}, t.player.moment(b, last, end)
 	}
@@ -53,7 +55,8 @@ func (t *Timeline) Excerpt(id ID, at raft.Micros, r Range) (*Excerpt, error) {
 			base = earlier
 		}
 	}
-	e.part, e.skipsStart = t.player.moment(b, base, to), base != t.store.root
+	e.part = t.player.moment(b, base, to)
+	e.skipsStart = base != t.store.root
 	return e, nil
 }
 

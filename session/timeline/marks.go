@@ -65,8 +65,9 @@ func (c *cursor) markBefore(m Mark) (p Position, ok bool) {
 		if i := firstNotBefore(list, before); i > 0 {
 			return list[i-1], true
 		}
-		if parted := c.path[j].parted; parted.Before(before) { // a mark at the fork itself belongs to the parent, and is before it
-			before = Position{parted.At, parted.Actions + 1}
+		// A mark at the fork itself belongs to the parent, and counts as before the fork.
+		if fork := c.path[j].parted; fork.Before(before) {
+			before = Position{fork.At, fork.Actions + 1}
 		}
 	}
 	return Position{}, false

@@ -44,7 +44,8 @@ func (pl *player) target(id ID, at raft.Micros) (*branch, Position, error) {
 	switch {
 	case err != nil:
 		return nil, Position{}, err
-	case b == pl.current() && (at == Now || at == pl.cur.position().At): // a step back may lead to before an action at the same instant
+	case b == pl.current() && (at == Now || at == pl.cur.position().At):
+		// After a step back, the present can be before an action of the same instant.
 		return b, pl.cur.position(), nil
 	case at == Now:
 		return b, b.end, nil

@@ -52,7 +52,9 @@ func (r *Replay) Events(ctx context.Context, yield func(event []byte) error) err
 			failed = yield(buf)
 		}
 	}
-	if r.open(); r.cur.cluster.Now() == 0 && ctx.Err() == nil && r.cur.applied == 0 { // the cluster has had the events of its beginning
+	r.open()
+	if r.cur.cluster.Now() == 0 && r.cur.applied == 0 && ctx.Err() == nil {
+		// Opening skipped the events that a cluster emits when it is created, so create another one to get them.
 		r.first.cluster(r.see)
 	}
 	err := r.run(ctx, func() bool { return failed != nil })

@@ -32,8 +32,7 @@ type resting struct {
 	base *checkpoint
 }
 
-// isCheap reports whether the position can be replayed within budget.Inline. The cost of an event varies by a factor of
-// thousands, so it tries.
+// isCheap reports whether the position can be replayed within budget.Inline. The cost of an event varies by a factor of thousands, so this runs a trial replay.
 func (r *resting) isCheap(cur *cursor) bool {
 	switch {
 	case r.base.first != nil && r.base.first.config.Start != nil: // loading the initial disks isn't metered
@@ -57,7 +56,7 @@ func (t *Timeline) Wake() {
 	defer func() { pl.probe = nil }()
 	pl.cur = pl.cursorAt(pl.cur.path, rest.base)
 	if err := pl.cur.run(rest.at, nil); err != nil {
-		panic(err) // it was possible before
+		panic(err) // these actions have succeeded before
 	}
 	if pl.cur.cluster.Seq() != rest.seq {
 		panic("timeline: the replay produced a different state")

@@ -22,12 +22,14 @@ func NewSavepoint(t *Timeline) *Savepoint {
 // simulated stays recorded, with its goals. No scout or replay may have been prepared in between.
 func (p *Savepoint) Restore() error {
 	t, b := p.timeline, p.current
-	t.tree.branches, t.tree.actions = t.tree.branches[:p.branches], p.actions
+	t.tree.branches = t.tree.branches[:p.branches]
+	t.tree.actions = p.actions
 	if b.own.len() > p.was.own.len() {
 		kept := slices.DeleteFunc(b.checkpoints, func(c *checkpoint) bool { return p.at.at.Before(c.at) })
 		*b = p.was
 		b.checkpoints = kept
 	}
-	t.store.near, t.store.from = nil, min(t.store.from, p.at.at.At)
+	t.store.near = nil
+	t.store.from = min(t.store.from, p.at.at.At)
 	return t.player.restart(b.path(), p.at, p.at.at)
 }

@@ -15,7 +15,8 @@ type markSearch struct{ kind Mark }
 
 func (m markSearch) run(ctx context.Context, s *Scout) error {
 	notFound := refuse(CodeImpossible, "no %v occurs in the near future", m.kind)
-	if s.open(); !s.cur.inPast() && isFull(s.cur.cluster, s.entries) {
+	s.open()
+	if !s.cur.inPast() && isFull(s.cur.cluster, s.entries) {
 		return notFound
 	}
 	found := func() bool {
@@ -54,11 +55,15 @@ type changeSearch struct {
 func (c *changeSearch) run(ctx context.Context, s *Scout) error {
 	s.open()
 	start := s.cur.clone()
-	found, seq, applied := start.at, start.seq, start.at.Actions
+	found := start.at
+	seq := start.seq
+	applied := start.at.Actions
 	far := start.seq+2*nearEvents < c.present
 	err := s.stretch.run(ctx, func() bool {
 		if s.cur.cluster.Seq() != seq || s.cur.applied != applied {
-			found, seq, applied = s.cur.position(), s.cur.cluster.Seq(), s.cur.applied
+			found = s.cur.position()
+			seq = s.cur.cluster.Seq()
+			applied = s.cur.applied
 			if far && seq+nearEvents >= c.present {
 				far, start = false, s.cur.clone()
 				s.near = start

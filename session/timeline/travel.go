@@ -10,7 +10,7 @@ import (
 // simulation can run on another goroutine.
 
 // maxAhead is how far beyond a branch's end a move may go. maxAheadEvents limits the events that a search beyond the
-// end simulates. Whatever takes longer, the user should watch.
+// end simulates. To go further, the user has to play the run.
 const (
 	maxAhead       raft.Micros = 60_000_000
 	maxAheadEvents uint64      = 1 << 14

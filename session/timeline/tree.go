@@ -37,7 +37,7 @@ type Tree struct {
 type TreeBranch struct {
 	ID      ID           `json:"id"`
 	Parent  ID           `json:"parent,omitempty"` // absent for the first branch
-	Parted  Position     `json:"parted"`           // the fork, as a position on the parent; the parent's actions up to it belong to this branch, too
+	Parted  Position     `json:"parted"`           // the fork point; the parent's actions up to it are shared
 	Actions []sim.Action `json:"actions"`
 	Goals   []Goal       `json:"goals,omitempty"` // in order
 	End     Position     `json:"end"`
@@ -80,7 +80,10 @@ func RebuildWithProgress(ctx context.Context, progress func(*Timeline), tree Tre
 
 func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
 	cfg := tree.Config
-	cfg.Engine, cfg.Seed, cfg.Servers, cfg.Start = tree.Engine, tree.Seed, tree.Servers, tree.Start
+	cfg.Engine = tree.Engine
+	cfg.Seed = tree.Seed
+	cfg.Servers = tree.Servers
+	cfg.Start = tree.Start
 	t, err := New(cfg, limits, nil, checkers...)
 	if err != nil {
 		return nil, err
@@ -99,7 +102,8 @@ func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits 
 	if current.end.Before(tree.Position) || !c.has(tree.Position) {
 		return nil, fmt.Errorf("the current position (%d µs, %d actions) is not on branch %d", tree.Position.At, tree.Position.Actions, tree.Current)
 	}
-	t.player.meter, t.player.stop = meter, func() error { return stop(t) }
+	t.player.meter = meter
+	t.player.stop = func() error { return stop(t) }
 	for _, to := range []Position{current.end, tree.Position} {
 		if err := t.player.move(current.path(), to); err != nil {
 			return nil, err
@@ -130,7 +134,9 @@ func (pl *player) addBranch(from *TreeBranch) error {
 		if from.Parent != 0 || from.Parted != (Position{}) {
 			return fmt.Errorf("the first branch must not have a parent")
 		}
-		b.checkpoints, b.marks, b.marked = []*checkpoint{pl.store.root}, pl.cur.path[0].marks, pl.cur.path[0].marked
+		b.checkpoints = []*checkpoint{pl.store.root}
+		b.marks = pl.cur.path[0].marks
+		b.marked = pl.cur.path[0].marked
 	default:
 		parent, err := pl.tree.branch(from.Parent)
 		if err != nil {
@@ -173,6 +179,11 @@ func (pl *player) addBranch(from *TreeBranch) error {
 // has reports whether a position is valid on the branch: its number of actions must match its time.
 func (c *cursor) has(p Position) bool {
 	n := p.Actions
-	return n >= 0 && n <= c.branch().actions() && p.At >= 0 &&
-		(n == 0 || c.timeOf(n-1) <= p.At) && (n == c.branch().actions() || c.timeOf(n) >= p.At)
+	total := c.branch().actions()
+	if n < 0 || n > total || p.At < 0 {
+		return false
+	}
+	afterPrevious := n == 0 || c.timeOf(n-1) <= p.At
+	beforeNext := n == total || c.timeOf(n) >= p.At
+	return afterPrevious && beforeNext
 }

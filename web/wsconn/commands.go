@@ -89,7 +89,9 @@ func (q *commandQueue) next(cancel context.CancelFunc) func(context.Context) err
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if len(q.waiting) == 0 {
-		q.waiting, q.running, q.cancel = nil, false, nil
+		q.waiting = nil
+		q.running = false
+		q.cancel = nil
 		return nil
 	}
 	command := q.waiting[0]

@@ -29,12 +29,11 @@ const Subprotocol = "raft-playground.v1"
 type Stream interface {
 	// Next waits for the next frame to send, which must not change afterwards. An error disconnects the viewer.
 	Next(ctx context.Context) ([]byte, error)
-	// Rest returns false if Next is to be called. Otherwise nothing waits to be sent, and wake is called once, as soon as that may have
-	// changed; it does not block. So no goroutine has to wait for frames.
+	// Rest returns false if the caller should call Next. Otherwise there is nothing to send, and the stream calls wake once when that may have changed. wake must not block. This way, no goroutine has to wait for frames.
 	Rest(wake func()) bool
 	// Do handles a command. ctx is canceled shortly after the viewer disconnects. An error disconnects the viewer.
 	Do(ctx context.Context, raw []byte) error
-	// Refuse reports a frame that is no command.
+	// Refuse replies to a frame that is not a command.
 	Refuse(ctx context.Context, reason string) error
 	// Close is called once, when the viewer has disconnected.
 	Close()
@@ -110,10 +109,11 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 		local.TakeStream(stream)
 		return nil
 	}
-	below := &hijacker{ResponseWriter: w, stallTimeout: h.timing.write}
+	wrapper := &hijacker{ResponseWriter: w, stallTimeout: h.timing.write}
 	upgraded := w
 	if hijacks, ok := w.(http.Hijacker); ok {
-		below.Hijacker, upgraded = hijacks, below
+		wrapper.Hijacker = hijacks
+		upgraded = wrapper
 	}
 	conn, err := websocket.Accept(upgraded, r, &websocket.AcceptOptions{
 		Subprotocols:       []string{Subprotocol},
@@ -132,12 +132,13 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 	v := &viewer{
 		conn: conn, stream: stream, timing: h.timing, maxBytes: h.maxBytes, ctx: ctx, cancel: cancel, deep: h.deep,
 		sender: sender{
-			conn: conn, line: below.line, compressors: h.compressors,
+			conn: conn, line: wrapper.line, compressors: h.compressors,
 			compression: w.Header().Get("Sec-WebSocket-Extensions") != "",
 			chunks:      r.URL.Query().Get("chunks") == "1",
 		},
 	}
-	v.commands.workers, v.commands.onError = h.deep, func(err error) { v.end(closingFor(err)) }
+	v.commands.workers = h.deep
+	v.commands.onError = func(err error) { v.end(closingFor(err)) }
 	if !h.add(v) {
 		stream.Close()
 		go v.end(restarting)

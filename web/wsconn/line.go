@@ -18,8 +18,7 @@ const (
 	sendBuffer = 64 << 10
 	// slice is how much data a client must accept within the stall timeout.
 	slice = 8 << 10
-	// readBuffer and writeBuffer are what the library keeps for each connection. Commands are short, and the pieces of a short message
-	// are collected below.
+	// readBuffer and writeBuffer are the sizes of the library's buffers for each connection. They can be small, because commands are short and transport collects the pieces of a short message.
 	readBuffer, writeBuffer = 128, 128
 	// maxHeld bounds the answers to pings that wait for a slow connection.
 	maxHeld = 64 << 10
@@ -39,7 +38,7 @@ type line struct {
 	passing bool    // a write of the library is in progress
 	holding bool    // writes are appended to held
 	sending bool    // held is being sent
-	held    *[]byte // from pieces; nil if nothing is held
+	held    *[]byte // from heldBuffers; nil if nothing is held
 
 	closeFrame closeFinder
 	closing    bool // release closes the connection
@@ -54,7 +53,8 @@ func (l *line) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	size := len(p)
-	if p = l.closeFrame.scan(p); len(p) == 0 {
+	p = l.closeFrame.scan(p)
+	if len(p) == 0 {
 		return size, nil
 	}
 	if !l.holding {
@@ -62,7 +62,8 @@ func (l *line) Write(p []byte) (int, error) {
 		l.mu.Unlock()
 		n, err := l.write(p)
 		l.mu.Lock()
-		if l.passing = false; err != nil {
+		l.passing = false
+		if err != nil {
 			return n, err
 		}
 		return size, nil
@@ -89,8 +90,7 @@ func (l *line) Close() error {
 	return l.Conn.Close()
 }
 
-// hold buffers all writes until release, so that the pieces of a message leave together. And the library keeps a compressor of more
-// than a megabyte until a message is completely written, which must not depend on a slow connection.
+// hold buffers all writes until release, so that the pieces of a message are sent together. It also keeps a slow connection from tying up a compressor, which takes more than a megabyte until the library has written the whole message.
 func (l *line) hold() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -109,7 +109,8 @@ func (l *line) holdText(text []byte) bool {
 	if l.passing || l.closeFrame.found {
 		return false
 	}
-	l.holding, l.held = true, pieces.Get().(*[]byte)
+	l.holding = true
+	l.held = pieces.Get().(*[]byte)
 	frame := append(*l.held, finalText)
 	if len(text) < length16 {
 		frame = append(frame, byte(len(text)))
@@ -120,7 +121,7 @@ func (l *line) holdText(text []byte) bool {
 	return true
 }
 
-// pieces are buffers for what is held.
+// pieces are reused for the data between hold and release.
 var pieces = sync.Pool{New: func() any { return new([]byte) }}
 
 // release sends the buffered data, including what is written meanwhile. It must follow every hold.
@@ -129,7 +130,8 @@ func (l *line) release() (err error) {
 		l.mu.Lock()
 		next := l.held
 		l.held = nil
-		more, closing := next != nil && err == nil, l.closing
+		more := next != nil && err == nil
+		closing := l.closing
 		l.sending, l.holding = more, more
 		l.mu.Unlock()
 		if !more {
@@ -171,7 +173,7 @@ func (l *line) extendDeadline() error {
 	return l.SetWriteDeadline(l.deadline)
 }
 
-// hijacker wraps the hijacked connection in a line.
+// hijacker wraps the hijacked connection in a transport.
 type hijacker struct {
 	http.ResponseWriter
 	http.Hijacker

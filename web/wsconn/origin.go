@@ -19,7 +19,8 @@ func ParseOrigins(list string) (Origins, error) {
 			continue
 		}
 		u, err := url.Parse(origin)
-		if err != nil || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") || u.Scheme+"://"+u.Host != origin {
+		isWebURL := err == nil && u.Host != "" && (u.Scheme == "http" || u.Scheme == "https")
+		if !isWebURL || u.Scheme+"://"+u.Host != origin {
 			return nil, fmt.Errorf("invalid origin %q: use a scheme and host, such as https://course.example.org", origin)
 		}
 		origins = append(origins, origin)

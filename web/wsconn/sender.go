@@ -113,8 +113,9 @@ func (s *sender) plain(ctx context.Context, kind websocket.MessageType, text []b
 // free one; otherwise the message is sent uncompressed.
 func (s *sender) acquireCompressor(size int) bool {
 	slow := s.slow()
+	worthCompressing := size >= alwaysCompressed || slow && size >= minCompressed
 	switch {
-	case !s.compression || size < minCompressed || size > maxCompressed || !slow && size < alwaysCompressed:
+	case !s.compression || !worthCompressing || size > maxCompressed:
 		return false
 	case slow:
 		s.compressors <- struct{}{}
@@ -128,7 +129,7 @@ func (s *sender) acquireCompressor(size int) bool {
 	}
 }
 
-// noteDuration marks the connection as slow if a write that started at begun took long.
+// noteDuration marks the connection as slow if the write that began at start took too long.
 func (s *sender) noteDuration(start time.Time) {
 	if now := time.Now(); now.Sub(start) > slowAfter {
 		s.slowUntil.Store(now.Add(slowFor).UnixNano())

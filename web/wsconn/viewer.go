@@ -65,7 +65,7 @@ func (v *viewer) run() {
 	v.writing.Wait()
 }
 
-// wake sends what waits in the stream.
+// wake starts a worker that sends the stream's queued frames.
 func (v *viewer) wake() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
