@@ -14,7 +14,7 @@ type frame struct {
 	last   uint64      // events: the seq of the last; first-1 if there is none
 	at     raft.Micros // events: the time of the first
 	now    raft.Micros
-	speeds []stretch // events: how the speed will change
+	speeds []segment // events: how the speed will change
 	// playing and speed are those of the clock.
 	playing bool
 	speed   float64
@@ -70,7 +70,7 @@ func parseFrame(text []byte) (f frame, ok bool) {
 }
 
 // parseSpeeds reads pairs of a cluster time and a speed, as in [1000,0.05],[2000,0.1].
-func parseSpeeds(text []byte) (speeds []stretch) {
+func parseSpeeds(text []byte) (speeds []segment) {
 	for {
 		_, from, ok := bytes.Cut(text, []byte("["))
 		if !ok {
@@ -79,7 +79,7 @@ func parseSpeeds(text []byte) (speeds []stretch) {
 		at, _ := number(from, "")
 		_, rest, _ := bytes.Cut(from, []byte(","))
 		speed, _ := number(rest, "")
-		speeds = append(speeds, stretch{at: raft.Micros(at), speed: speed})
+		speeds = append(speeds, segment{at: raft.Micros(at), speed: speed})
 		text = rest
 	}
 }

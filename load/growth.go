@@ -12,18 +12,18 @@ import (
 
 // Growth is a series of runs that shows how the cost grows with one parameter.
 type Growth struct {
-	Of      string // the name of the parameter
-	number  func(*Report) int
-	runs    []Options
-	Reports []Report
+	Of        string // the name of the parameter
+	parameter func(*Report) int
+	runs      []Options
+	Reports   []Report
 }
 
 // growths are the runs that show how the cost grows.
 func growths() []Growth {
 	all := []Growth{
-		{Of: "clusters", number: func(r *Report) int { return r.held() }},
-		{Of: "servers per cluster (1,000 clusters)", number: func(r *Report) int { return r.Servers }},
-		{Of: "viewers (one cluster)", number: func(r *Report) int { return r.Viewers }},
+		{Of: "clusters", parameter: func(r *Report) int { return r.held() }},
+		{Of: "servers per cluster (1,000 clusters)", parameter: func(r *Report) int { return r.Servers }},
+		{Of: "viewers (one cluster)", parameter: func(r *Report) int { return r.Viewers }},
 	}
 	for _, n := range []int{100, 1000, 5000} {
 		all[0].runs = append(all[0].runs, Options{Clusters: n, Servers: defaultServers, Viewers: 1})
@@ -89,7 +89,7 @@ func WritePlot(w io.Writer, all []Growth) error {
 			height := int(int64(plotBottom-plotTop) * int64(r.Processor) / int64(most))
 			fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="#3b82c4"/>`+"\n", x-barWidth/2, plotBottom-height, barWidth, height)
 			label(x, plotBottom-height-6, fmt.Sprintf("%.0f ms", milliseconds(r.Processor)))
-			label(x, plotBottom+16, strconv.Itoa(g.number(&r)))
+			label(x, plotBottom+16, strconv.Itoa(g.parameter(&r)))
 		}
 		fmt.Fprintf(&b, `<path d="M%d %dh%d" stroke="#767676"/>`+"\n", left+10, plotBottom, panelWidth-20)
 	}

@@ -29,8 +29,8 @@ type Options struct {
 
 // The limits of a run.
 const (
-	maxViewers = 50_000
-	maxFor     = time.Hour
+	maxViewers  = 50_000
+	maxDuration = time.Hour
 )
 
 const defaultServers = 5
@@ -41,8 +41,8 @@ func (o *Options) validate() error {
 		return fmt.Errorf("invalid load of %d clusters with %d viewers each: both must be at least 1, with at most %d viewers in total", o.Clusters, o.Viewers, maxViewers)
 	case o.Servers < 1 || o.Servers > 9:
 		return fmt.Errorf("invalid server count %d: must be between 1 and 9", o.Servers)
-	case o.For <= 0 || o.For > maxFor:
-		return fmt.Errorf("invalid duration %v: must be positive and at most %v", o.For, maxFor)
+	case o.For <= 0 || o.For > maxDuration:
+		return fmt.Errorf("invalid duration %v: must be positive and at most %v", o.For, maxDuration)
 	case !o.Server.Address.Addr().IsLoopback():
 		return fmt.Errorf("%v is not on this machine", o.Server.Address)
 	}
@@ -77,8 +77,8 @@ type Report struct {
 // held is the number of clusters that the measurements are about.
 func (r *Report) held() int { return cmp.Or(r.Held, r.Clusters) }
 
-// stream returns the path of the WebSocket, relative to a cluster's path.
-func (o *Options) stream() string {
+// streamPath returns the path of the WebSocket, relative to a cluster's path.
+func (o *Options) streamPath() string {
 	if o.Ordinary {
 		return "/stream"
 	}
@@ -88,30 +88,30 @@ func (o *Options) stream() string {
 // run is a load test in progress.
 type run struct {
 	Options
-	http    *http.Client
-	counts  counts
-	sockets []*wsconn.Client
-	held    int
-	giveUp  func() time.Time // retryPeriod after its first call
-	waited  atomic.Int64     // see Report.Waited
-	why     error            // from opening a cluster or a viewer
-	ended   sync.WaitGroup
+	http          *http.Client
+	counts        counts
+	sockets       []*wsconn.Client
+	held          int
+	retryDeadline func() time.Time // retryPeriod after its first call
+	waited        atomic.Int64     // see Report.Waited
+	firstErr      error            // from opening a cluster or a viewer
+	ended         sync.WaitGroup
 }
 
-// opening is how many clusters are opened at a time.
-const opening = 8
+// concurrentOpens is how many clusters are opened at a time.
+const concurrentOpens = 8
 
 // maxRetryAfter is the longest Retry-After that is worth waiting for.
 const maxRetryAfter = 15 * time.Second
 
-// patience is how long a run keeps retrying after the server first asked it to wait. New clusters cost more than playing
+// retryPeriod is how long a run keeps retrying after the server first asked it to wait. New clusters cost more than playing
 // ones, so a server that is refusing them may have room a little later. After this time, it counts as full.
-var patience = time.Minute
+var retryPeriod = time.Minute
 
 var errFull = errors.New("the server is full")
 
-// settling is the longest wait between opening the last cluster and starting the measurement.
-const settling = 3 * time.Second
+// warmupTime is the longest wait between opening the last cluster and starting the measurement.
+const warmupTime = 3 * time.Second
 
 // Run opens the clusters, measures for a time, and closes the connections. It returns an error if no cluster can be opened.
 func Run(ctx context.Context, o Options) (Report, error) {
@@ -122,10 +122,10 @@ func Run(ctx context.Context, o Options) (Report, error) {
 		o.Log = func(string) {}
 	}
 	r := &run{Options: o, http: &http.Client{
-		Transport:     &http.Transport{DialContext: new(net.Dialer).DialContext, MaxIdleConnsPerHost: opening},
+		Transport:     &http.Transport{DialContext: new(net.Dialer).DialContext, MaxIdleConnsPerHost: concurrentOpens},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
-	r.giveUp = sync.OnceValue(func() time.Time { return time.Now().Add(patience) })
+	r.retryDeadline = sync.OnceValue(func() time.Time { return time.Now().Add(retryPeriod) })
 	defer r.http.CloseIdleConnections()
 	defer r.ended.Wait()
 	defer r.close()
@@ -133,7 +133,7 @@ func Run(ctx context.Context, o Options) (Report, error) {
 	if err := r.openAll(ctx); err != nil {
 		return Report{}, err
 	}
-	if err := wait(ctx, min(settling, r.For/2)); err != nil {
+	if err := wait(ctx, min(warmupTime, r.For/2)); err != nil {
 		return Report{}, err
 	}
 	return r.measure(ctx, before)
@@ -148,15 +148,15 @@ func (r *run) measure(ctx context.Context, before usage) (Report, error) {
 	took := time.Since(began)
 	last, hasLast := usageOf(r.Server.PID)
 	c, viewers := &r.counts, float64(len(r.sockets))
-	if n := c.unread.Load(); n > 0 && err == nil {
+	if n := c.malformed.Load(); n > 0 && err == nil {
 		err = fmt.Errorf("failed to parse %d messages from the server", n)
 	}
 	return Report{
 		Clusters: r.Clusters, Servers: r.Servers, Viewers: r.Viewers, Play: r.Play, For: took.Round(time.Second),
-		P50: c.late.quantile(0.5), P99: c.late.quantile(0.99), Most: time.Duration(c.late.most.Load()),
+		P50: c.lags.quantile(0.5), P99: c.lags.quantile(0.99), Most: time.Duration(c.lags.longest.Load()),
 		Frames: float64(c.frames.Load()) / took.Seconds() / viewers, Events: float64(c.events.Load()) / took.Seconds() / viewers,
 		Gaps: c.gaps.Load(), Lost: c.lost.Load(), Held: r.held, Refused: r.Clusters*r.Viewers - len(r.sockets), Waited: int(r.waited.Load()),
-		Known: hasFirst && hasLast, Processor: time.Duration(float64(last.processor-first.processor) / took.Seconds()),
+		Known: hasFirst && hasLast, Processor: time.Duration(float64(last.cpuTime-first.cpuTime) / took.Seconds()),
 		MemoryFirst: first.memory - before.memory, MemoryLast: last.memory - before.memory,
 	}, err
 }
@@ -179,14 +179,14 @@ func (r *run) openAll(ctx context.Context) error {
 	var full atomic.Bool
 	next := make(chan int)
 	last := time.Now()
-	for range opening {
+	for range concurrentOpens {
 		all.Go(func() {
 			for range next {
 				sockets, err := r.openOne(ctx)
 				mu.Lock()
 				r.sockets = append(r.sockets, sockets...)
 				r.held += min(1, len(sockets))
-				r.why = cmp.Or(r.why, err)
+				r.firstErr = cmp.Or(r.firstErr, err)
 				if errors.Is(err, errFull) {
 					full.Store(true)
 				}
@@ -210,10 +210,10 @@ func (r *run) openAll(ctx context.Context) error {
 		return err
 	}
 	if len(r.sockets) == 0 {
-		return fmt.Errorf("can't open any cluster: %w", r.why)
+		return fmt.Errorf("can't open any cluster: %w", r.firstErr)
 	}
-	if r.why != nil {
-		r.Log(fmt.Sprintf("The server held %d of %d clusters, with %d viewers. First error: %v", r.held, r.Clusters, len(r.sockets), r.why))
+	if r.firstErr != nil {
+		r.Log(fmt.Sprintf("The server held %d of %d clusters, with %d viewers. First error: %v", r.held, r.Clusters, len(r.sockets), r.firstErr))
 	}
 	return nil
 }
@@ -223,7 +223,7 @@ func (r *run) openOne(ctx context.Context) (sockets []*wsconn.Client, err error)
 	made, err := r.open(ctx)
 	var refused *refusedError
 	for errors.As(err, &refused) && refused.retryAfter > 0 && refused.retryAfter <= maxRetryAfter {
-		if time.Now().Add(refused.retryAfter).After(r.giveUp()) {
+		if time.Now().Add(refused.retryAfter).After(r.retryDeadline()) {
 			return nil, fmt.Errorf("%w: %w", errFull, err)
 		}
 		if err := wait(ctx, refused.retryAfter); err != nil {
@@ -234,7 +234,7 @@ func (r *run) openOne(ctx context.Context) (sockets []*wsconn.Client, err error)
 	}
 	for err == nil && len(sockets) < r.Viewers {
 		var s *wsconn.Client
-		if s, err = r.openSocket(ctx, made.path+r.stream()); err != nil {
+		if s, err = r.openSocket(ctx, made.path+r.streamPath()); err != nil {
 			break
 		}
 		sockets = append(sockets, s)

@@ -75,8 +75,8 @@ func TestRunAgainstAFullServer(t *testing.T) {
 }
 
 func TestRunStopsOpeningClustersOnABusyServer(t *testing.T) {
-	defer func(usual time.Duration) { patience = usual }(patience)
-	patience = 1500 * time.Millisecond
+	defer func(usual time.Duration) { retryPeriod = usual }(retryPeriod)
+	retryPeriod = 1500 * time.Millisecond
 	const room = 3
 	var asked atomic.Int32
 	playground := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: startServer(t, session.DefaultLimits()).Address.String()})
@@ -110,7 +110,7 @@ func TestRunStopsOpeningClustersOnABusyServer(t *testing.T) {
 func TestImpossibleRuns(t *testing.T) {
 	right := Options{Server: &Server{}, Clusters: 1, Servers: 5, Viewers: 1, Play: Pace, For: time.Second}
 	for _, spoil := range []func(*Options){
-		func(o *Options) { o.Clusters = 0 }, func(o *Options) { o.Viewers = maxViewers + 1 }, func(o *Options) { o.Servers = 10 }, func(o *Options) { o.For = 2 * maxFor },
+		func(o *Options) { o.Clusters = 0 }, func(o *Options) { o.Viewers = maxViewers + 1 }, func(o *Options) { o.Servers = 10 }, func(o *Options) { o.For = 2 * maxDuration },
 		func(o *Options) { o.Play = "fast" }, func(*Options) {}, // without an address
 	} {
 		o := right
@@ -132,25 +132,25 @@ func TestLateness(t *testing.T) {
 	at := func(ms int) time.Time { return began.Add(time.Duration(ms) * time.Millisecond) }
 	v := viewer{counts: new(counts)}
 	v.counts.measuring.Store(true)
-	v.see([]byte(keyframeText), at(0))
-	v.see([]byte(clockText), at(0))
-	v.see([]byte(eventsText), at(32)) // due after 2 ms: a millisecond of the cluster takes two
-	v.see([]byte(`{"kind":"events","epoch":"e","seq":10,"now":4000,"events":[{"seq":10,"at":9000,"kind":"sent"}],"speeds":[[9500,1],[9900,0.5]]}`), at(33))
-	v.see([]byte(`{"kind":"events","epoch":"e","seq":10,"now":4000,"events":[],"speeds":[]}`), at(34))
+	v.handleFrame([]byte(keyframeText), at(0))
+	v.handleFrame([]byte(clockText), at(0))
+	v.handleFrame([]byte(eventsText), at(32)) // due after 2 ms: a millisecond of the cluster takes two
+	v.handleFrame([]byte(`{"kind":"events","epoch":"e","seq":10,"now":4000,"events":[{"seq":10,"at":9000,"kind":"sent"}],"speeds":[[9500,1],[9900,0.5]]}`), at(33))
+	v.handleFrame([]byte(`{"kind":"events","epoch":"e","seq":10,"now":4000,"events":[],"speeds":[]}`), at(34))
 	c := v.counts
-	if got := time.Duration(c.late.most.Load()); got != 30*time.Millisecond || c.late.quantile(0.99) != got {
-		t.Errorf("%v late, 99 %%: %v", got, c.late.quantile(0.99))
+	if got := time.Duration(c.lags.longest.Load()); got != 30*time.Millisecond || c.lags.quantile(0.99) != got {
+		t.Errorf("%v late, 99 %%: %v", got, c.lags.quantile(0.99))
 	}
-	if c.events.Load() != 3 || c.gaps.Load() != 0 || c.unread.Load() != 0 {
-		t.Errorf("%d events, %d gaps, %d unread", c.events.Load(), c.gaps.Load(), c.unread.Load())
+	if c.events.Load() != 3 || c.gaps.Load() != 0 || c.malformed.Load() != 0 {
+		t.Errorf("%d events, %d gaps, %d unread", c.events.Load(), c.gaps.Load(), c.malformed.Load())
 	}
-	v.see([]byte(strings.ReplaceAll(eventsText, `"seq":8`, `"seq":12`)), at(40))
-	v.see([]byte(keyframeText), at(50))
+	v.handleFrame([]byte(strings.ReplaceAll(eventsText, `"seq":8`, `"seq":12`)), at(40))
+	v.handleFrame([]byte(keyframeText), at(50))
 	if c.gaps.Load() != 2 {
 		t.Errorf("%d gaps, want one for missing events, and one for a stream that began anew", c.gaps.Load())
 	}
-	v.see([]byte(`{"kind":"events","seq":1}`), at(60))
-	if c.unread.Load() != 1 {
+	v.handleFrame([]byte(`{"kind":"events","seq":1}`), at(60))
+	if c.malformed.Load() != 1 {
 		t.Error("a frame without events was understood")
 	}
 }
@@ -158,16 +158,16 @@ func TestLateness(t *testing.T) {
 func TestClockFollowsTheSpeed(t *testing.T) {
 	began := time.Now()
 	var c clock
-	c.hear(true, 0.1, 0, began)
-	c.hear(true, 1, 1000, began.Add(time.Second)) // it was reached after 10 ms, whenever this was heard
+	c.update(true, 0.1, 0, began)
+	c.update(true, 1, 1000, began.Add(time.Second)) // it was reached after 10 ms, whenever this was heard
 	if got := c.due(2000).Sub(began); got != 11*time.Millisecond {
 		t.Errorf("due after %v", got)
 	}
-	c.foretell(1500, []stretch{{at: 3000, speed: 0.5}, {at: 4000, speed: 0.1}})
+	c.setUpcomingSpeeds(1500, []segment{{at: 3000, speed: 0.5}, {at: 4000, speed: 0.1}})
 	if got := c.due(5000).Sub(began); got != 24*time.Millisecond {
 		t.Errorf("with the speeds foretold, due after %v", got)
 	}
-	if late, ok := c.late(5000, 1000, began.Add(9*time.Millisecond)); !ok || late != 0 {
+	if late, ok := c.lag(5000, 1000, began.Add(9*time.Millisecond)); !ok || late != 0 {
 		t.Errorf("told before it is due, %v late", late)
 	}
 }

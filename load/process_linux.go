@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// ticks is the resolution of CPU times in /proc, on every Linux architecture that Go supports.
-const ticks = 100
+// ticksPerSecond is the resolution of CPU times in /proc, on every Linux architecture that Go supports.
+const ticksPerSecond = 100
 
 // usageOf reads the usage of a process; ok is false if it can't be read.
 func usageOf(pid int) (u usage, ok bool) {
@@ -28,7 +28,7 @@ func usageOf(pid int) (u usage, ok bool) {
 		if err != nil {
 			return u, false
 		}
-		u.processor += time.Duration(n) * time.Second / ticks
+		u.cpuTime += time.Duration(n) * time.Second / ticksPerSecond
 	}
 	pages, err := strconv.Atoi(fields[resident])
 	u.memory = pages * os.Getpagesize()

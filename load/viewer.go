@@ -66,13 +66,13 @@ type viewer struct {
 // counts are the results of all viewers.
 type counts struct {
 	measuring atomic.Bool
-	late      lateness
+	lags      lagHistogram
 	frames    atomic.Uint64
 	events    atomic.Uint64
 	bytes     atomic.Uint64
 	gaps      atomic.Uint64 // see Report.Gaps
 	lost      atomic.Uint64 // connections that ended before the run
-	unread    atomic.Uint64 // frames that could not be parsed
+	malformed atomic.Uint64 // frames that could not be parsed
 }
 
 func (v *viewer) watch() {
@@ -84,12 +84,12 @@ func (v *viewer) watch() {
 			}
 			return
 		}
-		v.see(text, time.Now())
+		v.handleFrame(text, time.Now())
 	}
 }
 
-// see handles a message that arrived at a wall time.
-func (v *viewer) see(text []byte, wall time.Time) {
+// handleFrame handles a message that arrived at a wall time.
+func (v *viewer) handleFrame(text []byte, wall time.Time) {
 	c, measuring := v.counts, v.counts.measuring.Load()
 	if measuring {
 		c.frames.Add(1)
@@ -97,7 +97,7 @@ func (v *viewer) see(text []byte, wall time.Time) {
 	}
 	f, ok := parseFrame(text)
 	if !ok {
-		c.unread.Add(1)
+		c.malformed.Add(1)
 		return
 	}
 	switch f.kind {
@@ -107,16 +107,16 @@ func (v *viewer) see(text []byte, wall time.Time) {
 		}
 		v.begun, v.seq = true, f.first
 	case kindClock:
-		v.hear(f.playing, f.speed, f.now, wall)
+		v.update(f.playing, f.speed, f.now, wall)
 	case kindEvents: // these replace any forecast events from f.first on
 		if v.begun && f.first > v.seq+1 {
 			c.gaps.Add(1)
 		}
 		v.begun, v.seq = true, f.last
-		v.foretell(f.now, f.speeds)
-		if late, ok := v.late(f.at, f.now, wall); ok && measuring && f.last >= f.first {
+		v.setUpcomingSpeeds(f.now, f.speeds)
+		if late, ok := v.lag(f.at, f.now, wall); ok && measuring && f.last >= f.first {
 			c.events.Add(f.last - f.first + 1)
-			c.late.add(late)
+			c.lags.add(late)
 		}
 	}
 }

@@ -46,7 +46,7 @@ func (n *Node) onAccept(m *Message) {
 			Why: RuleAcceptPromised})
 		return
 	}
-	n.hear(m.From, m.Ballot)
+	n.follow(m.From, m.Ballot)
 	n.accept(e, m.From)
 	n.sendDurable(RuleDurableAccept, &Message{Kind: Accepted, To: m.From, OK: true, Ballot: m.Ballot,
 		Slot: e.Slot, Why: RuleAcceptPromised})
@@ -63,8 +63,8 @@ func (n *Node) accept(e Entry, peer NodeID) {
 	n.traceAccepted(&e, before, peer, RuleAcceptPromised)
 }
 
-// hear recognizes the distinguished proposer of a ballot. While this server keeps hearing from that leader, it starts no ballot of its own (§2.4).
-func (n *Node) hear(leader NodeID, b Ballot) {
+// follow recognizes the distinguished proposer of a ballot. While this server keeps hearing from that leader, it starts no ballot of its own (§2.4).
+func (n *Node) follow(leader NodeID, b Ballot) {
 	if b < n.promised {
 		return
 	}

@@ -1,7 +1,7 @@
 package paxos
 
-// maxTold bounds the values in one answer to Ask.
-const maxTold = 64
+// maxChosenPerReply bounds the values in one answer to Ask.
+const maxChosenPerReply = 64
 
 // learn notes that a value is chosen. Values are handed to the state machine in the order of their slots (§3).
 func (n *Node) learn(e Entry, why Reason, peer NodeID, by []NodeID) {
@@ -28,7 +28,7 @@ func (n *Node) learn(e Entry, why Reason, peer NodeID, by []NodeID) {
 // onChosen learns from the leader what is chosen. Of the slots up to m.Slot, those that this server has accepted with the leader's ballot
 // hold the chosen value, since there is one value for a ballot and a slot. It asks for the others.
 func (n *Node) onChosen(m *Message) {
-	n.hear(m.From, m.Ballot)
+	n.follow(m.From, m.Ballot)
 	before := n.chosen
 	for _, e := range m.Entries {
 		n.learn(e, ReasonTold, m.From, nil)
@@ -42,7 +42,7 @@ func (n *Node) onChosen(m *Message) {
 		n.learn(next.Entry, ReasonAccepted, m.From, nil)
 	}
 	// After a full reply there may be more. A duplicate must not ask too, or it would start a second stream of requests.
-	if len(m.Entries) == maxTold && (n.chosen > before || n.opt.EagerCatchUp) {
+	if len(m.Entries) == maxChosenPerReply && (n.chosen > before || n.opt.EagerCatchUp) {
 		n.send(&Message{Kind: Ask, To: m.From, Ballot: m.Ballot, Slot: n.chosen + 1})
 	}
 }
@@ -50,7 +50,7 @@ func (n *Node) onChosen(m *Message) {
 // onAsk replies with the chosen values from m.Slot on. The reply leaves Slot at 0, because this server may no longer be the leader: values that the sender accepted with the old ballot may not have been chosen.
 func (n *Node) onAsk(m *Message) {
 	var told []Entry
-	for s := m.Slot; s <= n.chosen && len(told) < maxTold; s++ {
+	for s := m.Slot; s <= n.chosen && len(told) < maxChosenPerReply; s++ {
 		told = append(told, n.at(s).Entry)
 	}
 	if len(told) > 0 {

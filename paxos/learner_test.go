@@ -4,7 +4,7 @@ import "testing"
 
 // A server that lacks many values learns them in one go, not in pieces from one heartbeat to the next.
 func TestLearnsAllThatItLacks(t *testing.T) {
-	const count = 3*maxTold + 5
+	const count = 3*maxChosenPerReply + 5
 	options := Options{ElectionTimeout: [2]Micros{10, 20}, Heartbeat: 5, MaxOpen: count}
 	nodes := map[NodeID]*Node{}
 	for id := NodeID(1); id <= 3; id++ {

@@ -49,7 +49,7 @@ func (n *Node) prepare(why Reason) {
 	n.resetElectionTimer(None)
 	from := n.chosen + 1
 	for _, e := range n.entriesFrom(from, len(n.slots)) {
-		n.find(e)
+		n.recordAccepted(e)
 	}
 	for _, to := range n.others() {
 		n.sendDurable(RuleDurablePromise, &Message{Kind: Prepare, To: to, Ballot: b, Slot: from, Why: RuleOwnBallots})
@@ -72,7 +72,7 @@ func (n *Node) onPromise(m *Message) {
 		return
 	}
 	for _, e := range m.Entries {
-		n.find(e)
+		n.recordAccepted(e)
 	}
 	n.countPromise(m.From)
 }
@@ -101,8 +101,8 @@ func (n *Node) countPromise(from NodeID) {
 	}
 }
 
-// find records a value that an acceptor has accepted. Of two values for a slot, it keeps the one with the higher ballot, which is the chosen value if there is one (P2c, §2.2).
-func (n *Node) find(e Entry) {
+// recordAccepted records a value that an acceptor has accepted. Of two values for a slot, it keeps the one with the higher ballot, which is the chosen value if there is one (P2c, §2.2).
+func (n *Node) recordAccepted(e Entry) {
 	p := &n.proposer
 	i, known := search(p.found, e.Slot)
 	switch {

@@ -42,8 +42,8 @@ func (c *Conf) Equal(d *Conf) bool {
 		c.ManualLeave == d.ManualLeave
 }
 
-// left returns the configuration that follows a joint one.
-func (c *Conf) left() Conf {
+// afterJoint returns the configuration that follows a joint one.
+func (c *Conf) afterJoint() Conf {
 	learners := slices.Concat(c.Learners, c.LearnersNext)
 	slices.Sort(learners)
 	return Conf{Voters: c.Voters, Learners: slices.Compact(learners)}

@@ -20,7 +20,7 @@ func (n *Node) AppendDigest(b []byte) []byte {
 	in := &n.follower.incoming
 	b = appendBytes(appendUints(b, uint64(in.at.index), uint64(in.at.term)), in.data)
 	b = appendIDs(appendIDs(b, n.candidate.granted), n.candidate.refused)
-	b = n.appendHalfSent(n.leader.appendDigest(b))
+	b = n.appendCatchUpState(n.leader.appendDigest(b))
 	for _, t := range [...]Alarm{n.electionTimer, n.heartbeatTimer, n.quorumTimer} {
 		b = appendUints(b, uint64(t.Set), uint64(t.Deadline))
 	}
@@ -60,11 +60,11 @@ func (l *leader) appendDigest(b []byte) []byte {
 	return b
 }
 
-// appendHalfSent appends the snapshots that are being sent though the leader has a newer one.
-func (n *Node) appendHalfSent(b []byte) []byte {
+// appendCatchUpState appends the snapshots that are being sent though the leader has a newer one.
+func (n *Node) appendCatchUpState(b []byte) []byte {
 	for i := range n.leader.peers {
 		if p := &n.leader.peers[i]; p.state == Snapshotting && n.sentTo(p) != n.snapshot {
-			b = p.half.AppendDigest(b)
+			b = p.inTransfer.AppendDigest(b)
 		} else if p.window > 0 {
 			b = appendUints(b, uint64(p.id), uint64(p.window))
 		}

@@ -21,7 +21,7 @@ func (n *Node) AppendUntimedDigest(b []byte) []byte {
 		b = appendUints(b, uint64(p.id), uint64(p.next), uint64(p.match), uint64(p.state), flag(p.waiting),
 			p.offset, uint64(p.sending), flag(p.heard))
 	}
-	b = n.appendHalfSent(b)
+	b = n.appendCatchUpState(b)
 	d := &n.disk
 	b = appendUints(b, flag(d.hardState)|uint64(d.votesUntil()-d.done)<<1, flag(d.snapshot), uint64(d.from), uint64(d.lastIndex), uint64(len(d.writes)))
 	for _, w := range d.writes {

@@ -218,7 +218,7 @@ func (n *Node) leaveCommittedJoint() {
 
 // leaveJoint appends the configuration that follows the joint one.
 func (n *Node) leaveJoint() {
-	next := n.conf.left()
+	next := n.conf.afterJoint()
 	n.appendToOwnLog(RuleLeaveJointCommitted, ConfEntry, next.Encode())
 }
 

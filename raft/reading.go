@@ -199,8 +199,8 @@ func (n *Node) failReads() {
 	})
 }
 
-// servableReads moves the confirmed reads whose index is applied to the outbox.
-func (n *Node) servableReads() {
+// releaseReads moves the confirmed reads whose index is applied to the outbox.
+func (n *Node) releaseReads() {
 	n.reads.waiting = slices.DeleteFunc(n.reads.waiting, func(read pendingRead) bool {
 		if read.stage != readConfirmed || !n.permits(RuleReadApplied, read.index <= n.lastApplied) {
 			return false

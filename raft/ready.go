@@ -74,7 +74,7 @@ func (n *Node) Ready() (rd *Ready, ok bool) {
 		n.lastApplied = n.commitIndex
 	}
 	if len(n.reads.waiting) > 0 {
-		n.servableReads()
+		n.releaseReads()
 	}
 	if len(o.messages) > 0 {
 		o.messages, o.lentMessages = o.lentMessages[:0], o.messages

@@ -300,13 +300,13 @@ func (n *Node) report(r Rule, holds bool) {
 	if n.tracer == nil || n.skipRules {
 		return
 	}
-	if n.asked == nil {
-		n.asked = &Fact{Kind: FactRule}
+	if n.ruleFact == nil {
+		n.ruleFact = &Fact{Kind: FactRule}
 	}
-	n.asked.Rule = r
-	n.asked.Holds = holds
-	n.asked.Broken = n.opt.Broken.Has(r)
-	n.tracer.Trace(n.asked)
+	n.ruleFact.Rule = r
+	n.ruleFact.Holds = holds
+	n.ruleFact.Broken = n.opt.Broken.Has(r)
+	n.tracer.Trace(n.ruleFact)
 }
 
 // decisive returns r if it contributed to a decision and is not broken, otherwise NoRule. It is for the tracer.

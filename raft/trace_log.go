@@ -170,7 +170,7 @@ func (n *Node) traceReadWaiting(m *Message, rule Rule) {
 
 // holders returns the voters that hold the entry at index. The slice is valid until the next call.
 func (n *Node) holders(index Index) []NodeID {
-	ids := n.holding[:0]
+	ids := n.holderBuffer[:0]
 	if (n.leader.voter || n.leader.outgoing) && n.disk.lastIndex >= index {
 		ids = append(ids, n.id)
 	}
@@ -180,7 +180,7 @@ func (n *Node) holders(index Index) []NodeID {
 		}
 	}
 	slices.Sort(ids)
-	n.holding = ids
+	n.holderBuffer = ids
 	return ids
 }
 

@@ -119,7 +119,7 @@ func (ad *admission) checkSessions(limit Shortage, address string, c claim) (mak
 	if idle := evictionCandidate(ad.registry, address); idle != nil && !futile {
 		return idle.evict, nil
 	}
-	if limit.Used < c.places(limit.Max) {
+	if limit.Used < c.allowance(limit.Max) {
 		return nil, nil
 	}
 	if onlooker := c.displaceable(ad.registry, address); onlooker != nil {

@@ -33,7 +33,7 @@ func (s *Session) Attempt(ctx context.Context) (Attempt, error) {
 	t := Attempt{Of: hex.EncodeToString(sum[:8])}
 	var scenario func() (sim.Scenario, error)
 	err := s.live.read(ctx, func(a *actor) error {
-		a.present()
+		a.advanceAndFlush()
 		if a.progress == nil {
 			return fmt.Errorf("%w: this session has no lesson", ErrInvalid)
 		}

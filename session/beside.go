@@ -57,7 +57,7 @@ func (b *sideBySide) show(o *otherRun, now raft.Micros) {
 	b.stopRebuilding()
 	b.pending.reset()
 	b.run = o
-	b.follows = o.of
+	b.follows = o.epoch
 	b.epoch = newEpoch()
 	b.reported = o.skips()
 	o.observe = func(e *sim.Event) { b.pending.add(e.Seq, e) }

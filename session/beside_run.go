@@ -38,14 +38,14 @@ func (a *actor) followBeside() {
 // otherRun is a session's run under the other consensus algorithm. It can be advanced with or without the session's lock,
 // and can continue after it has run out of budget.
 type otherRun struct {
-	cluster *sim.Cluster
-	actions []sim.Action // those that were possible here
-	skipped []sim.Action // the latest of those that only the session's own cluster carried out
-	had     int          // how many of the session's actions it has applied or skipped
-	of      string       // the session's epoch that it follows
-	meter   *budget.Meter
-	latest  latestKeyframe
-	observe func(*sim.Event) // nil while nobody is watching
+	cluster   *sim.Cluster
+	actions   []sim.Action // those that were possible here
+	skipped   []sim.Action // the latest of those that only the session's own cluster carried out
+	processed int          // how many of the session's actions it has applied or skipped
+	epoch     string       // the session's epoch that it follows
+	meter     *budget.Meter
+	latest    latestKeyframe
+	observe   func(*sim.Event) // nil while nobody is watching
 }
 
 // newOtherRun starts the other run at time 0.
@@ -54,7 +54,7 @@ func newOtherRun(own ownRun) (*otherRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := &otherRun{of: own.epoch}
+	o := &otherRun{epoch: own.epoch}
 	o.cluster, err = sim.New(cfg, func(e *sim.Event) {
 		if o.meter != nil {
 			o.meter.Observe(e)
@@ -69,7 +69,7 @@ func newOtherRun(own ownRun) (*otherRun, error) {
 
 // leadsTo reports whether the session's present is still ahead of this run.
 func (o *otherRun) leadsTo(own ownRun) bool {
-	return o.of == own.epoch && o.cluster.Now() <= own.now()
+	return o.epoch == own.epoch && o.cluster.Now() <= own.now()
 }
 
 // follow advances to the session's present under its lock. It reports whether one turn was enough for that.
@@ -80,8 +80,8 @@ func (o *otherRun) follow(own ownRun) bool {
 // play applies the session's further actions, as far as they are possible here, and advances to a position.
 func (o *otherRun) play(ctx context.Context, to timeline.Position, actionAt func(int) (sim.Action, error)) error {
 	o.meter = budget.From(ctx)
-	for ; o.had < to.Actions; o.had++ {
-		action, err := actionAt(o.had)
+	for ; o.processed < to.Actions; o.processed++ {
+		action, err := actionAt(o.processed)
 		if err != nil {
 			return err
 		}
@@ -99,7 +99,7 @@ func (o *otherRun) play(ctx context.Context, to timeline.Position, actionAt func
 }
 
 // skips counts the actions that applied only to the session's own cluster.
-func (o *otherRun) skips() int { return o.had - len(o.actions) }
+func (o *otherRun) skips() int { return o.processed - len(o.actions) }
 
 // keyframe includes the skipped actions, so that the page can say why the two runs differ.
 func (o *otherRun) keyframe(epoch string, p playback) *keyframe {
@@ -128,7 +128,7 @@ func (s *Session) withOtherRun(ctx context.Context, reuse bool, f func(*actor, *
 	for {
 		var own func() (sim.Scenario, error)
 		err := s.live.read(ctx, func(a *actor) (err error) {
-			a.present()
+			a.advanceAndFlush()
 			a.followBeside()
 			if reuse && a.sideBySide != nil && !a.sideBySide.isBehind() {
 				return f(a, a.sideBySide.run)

@@ -24,7 +24,7 @@ type Callbacks struct {
 func (s *Session) SetCallbacks(ctx context.Context, callbacks Callbacks) (reached map[string][]string, err error) {
 	err = s.live.peek(ctx, func(a *actor) error {
 		a.ensureStored()
-		a.present()
+		a.advanceAndFlush()
 		a.cancelForecast()
 		a.callbacks = callbacks
 		if a.progress != nil {

@@ -27,8 +27,10 @@ func (a *actor) demand() demand {
 	}
 }
 
-// over reports whether the session must be unloaded when the current call returns.
-func (a *actor) over() bool { return a.persistence.lost != nil || a.lifetime.over(!a.viewers.empty()) }
+// shouldUnload reports whether the session must be unloaded when the current call returns.
+func (a *actor) shouldUnload() bool {
+	return a.persistence.lost != nil || a.lifetime.shouldUnload(!a.viewers.empty())
+}
 
 // activity is what the manager can read about a session without acquiring its lock.
 type activity struct {

@@ -42,7 +42,7 @@ type forecast struct {
 
 // possible reports whether all viewers accept forecasts, and the last attempt to make one isn't too recent.
 func (fc *forecaster) possible() bool {
-	return fc.viewers.ordinary == 0 && !time.Now().Before(fc.retryAt)
+	return fc.viewers.withoutForecasts == 0 && !time.Now().Before(fc.retryAt)
 }
 
 // lastSeq returns the last event that was sent ahead of time, or 0 without a forecast.

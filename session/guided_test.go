@@ -104,7 +104,7 @@ func TestRunPausesWhenAMoveMissesTheGoal(t *testing.T) {
 func TestRunThatReachesNothingIsShort(t *testing.T) {
 	inPlayer(t, func(t *testing.T, s *Session) {
 		mustDo(t, s, `{"do":"run","until":2400000,"toGoal":true}`)
-		if got := runFor(t, s, fruitlessTime+time.Second); got.State.Now != 2400000 {
+		if got := runFor(t, s, noGoalTime+time.Second); got.State.Now != 2400000 {
 			t.Errorf("the run ended at %d µs", got.State.Now)
 		}
 	})

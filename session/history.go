@@ -8,10 +8,10 @@ import (
 
 // batch collects encoded events until they are sent.
 type batch struct {
-	first uint64   // seq of the first event
-	data  []byte   // the events, separated by commas
-	ends  []uint32 // the end offset of each event in data
-	box   *batch   // what the pool returned, which is reused to put the memory back
+	first  uint64   // seq of the first event
+	data   []byte   // the events, separated by commas
+	ends   []uint32 // the end offset of each event in data
+	pooled *batch   // what the pool returned, which is reused to put the memory back
 }
 
 func (b *batch) empty() bool { return len(b.ends) == 0 }
@@ -21,9 +21,9 @@ var batches = sync.Pool{New: func() any { return new(batch) }}
 
 // reset empties the batch. Its memory goes to the next one that needs some, unless it was a large burst.
 func (b *batch) reset() {
-	if b.box != nil && cap(b.data) <= 64<<10 {
-		b.box.data, b.box.ends = b.data[:0], b.ends[:0]
-		batches.Put(b.box)
+	if b.pooled != nil && cap(b.data) <= 64<<10 {
+		b.pooled.data, b.pooled.ends = b.data[:0], b.ends[:0]
+		batches.Put(b.pooled)
 	}
 	*b = batch{}
 }
@@ -41,9 +41,9 @@ func (e encoded) AppendJSON(b []byte) []byte { return append(b, e...) }
 
 func (b *batch) add(seq uint64, e encodable) {
 	if b.empty() {
-		if b.box == nil {
-			b.box = batches.Get().(*batch)
-			b.data, b.ends = b.box.data, b.box.ends
+		if b.pooled == nil {
+			b.pooled = batches.Get().(*batch)
+			b.data, b.ends = b.pooled.data, b.pooled.ends
 		}
 		b.first = seq
 	} else {

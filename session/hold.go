@@ -19,11 +19,11 @@ const (
 	maxHoldSpan = 20_000
 )
 
-// turns is a set of kinds of turning points.
-type turns uint8
+// turningPoints is a set of kinds of turning points.
+type turningPoints uint8
 
 const (
-	steppedDown turns = 1 << iota
+	steppedDown turningPoints = 1 << iota
 	overwritten
 	strandedWrite
 	splitVote
@@ -31,7 +31,7 @@ const (
 
 // hold finds turning points. Each kind holds once per action, so a cluster that keeps failing doesn't crawl.
 type hold struct {
-	used turns
+	used turningPoints
 	at   raft.Micros // of the latest turning point, if used isn't empty
 	// After a timeout command, the leader is expected to step down. Holding there would freeze the votes in midair.
 	electionRequested bool
@@ -56,23 +56,23 @@ func (h *hold) observe(e *sim.Event) {
 	case clusterfacts.WinsElection(e):
 		h.candidates, h.leaderTerm = 0, e.Fact.Term
 	case e.Kind == sim.RoleChanged && e.Fact.FromRole == raft.Leader && !h.electionRequested:
-		h.turn(steppedDown, e.At)
+		h.record(steppedDown, e.At)
 	case e.Kind == sim.Truncated:
-		h.turn(overwritten, e.At)
+		h.record(overwritten, e.At)
 	case e.Kind == sim.Appended && e.Fact.Reason == raft.ReasonLeader && e.Fact.Entries[0].Term < h.leaderTerm,
 		e.Kind == sim.Proposed && raft.Term(e.Paxos.Ballot) < h.leaderTerm:
-		h.turn(strandedWrite, e.At)
+		h.record(strandedWrite, e.At)
 	case e.Kind == sim.Invoked && !e.Operation.Workload:
 		h.write = clusterfacts.FollowWrite(e.Operation)
 	case e.Paxos != nil && h.write.Fate != "" && !h.write.WasOverwritten: // Multi-Paxos has no event for an overwrite
 		h.write.Observe(e)
 		if h.write.WasOverwritten {
-			h.turn(overwritten, e.At)
+			h.record(overwritten, e.At)
 		}
 	}
 }
 
-func (h *hold) turn(kind turns, at raft.Micros) {
+func (h *hold) record(kind turningPoints, at raft.Micros) {
 	if h.used&kind == 0 {
 		h.used, h.at = h.used|kind, at
 	}
@@ -81,13 +81,13 @@ func (h *hold) turn(kind turns, at raft.Micros) {
 // limit returns the highest speed now, and the cluster time at which that limit ends.
 func (h *hold) limit(c *sim.Cluster) (speed float64, until raft.Micros) {
 	if h.candidates > 1 && h.used&splitVote == 0 && !votesAreMoving(c) && len(clusterfacts.SplitVote(c)) > 0 {
-		h.turn(splitVote, c.Now())
+		h.record(splitVote, c.Now())
 	}
 	if h.used != 0 {
 		network := c.Settings().Network
-		span := min(holdShare*typical(&network, 0), maxHoldSpan)
+		span := min(holdShare*typicalLatency(&network, 0), maxHoldSpan)
 		if end := h.at + raft.Micros(span); c.Now() < end {
-			return over(span, holdTime), end
+			return speedFor(span, holdTime), end
 		}
 	}
 	return MaxSpeed, raft.Never

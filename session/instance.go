@@ -146,11 +146,11 @@ func (s *instance) runLocked(f func(*actor)) {
 		if a.lifetime.wake() {
 			a.timeline.Wake()
 		}
-		s.size.relieve(s.manager.memory, a) // so that spare checkpoints don't make the cluster count as large
+		s.size.thinAsNeeded(s.manager.memory, a) // so that spare checkpoints don't make the cluster count as large
 		f(a)
 		a.followBeside()
 		a.saveIfDue()
-		if !a.over() {
+		if !a.shouldUnload() {
 			s.size.update(s.manager.memory, a)
 			s.setTimer(a)
 			if a.lifetime.idle {
@@ -158,7 +158,7 @@ func (s *instance) runLocked(f func(*actor)) {
 			}
 		}
 	})
-	if !ok || a.over() {
+	if !ok || a.shouldUnload() {
 		s.unload(ok)
 		return
 	}

@@ -25,8 +25,8 @@ type Lessons interface {
 // Teach sets the lessons. It must be called before the first session is created.
 func (m *Manager) Teach(lessons Lessons) { m.lessons = lessons }
 
-// reachable returns those of the given goals that the lesson has, each once.
-func reachable(l *lesson.Lesson, reached map[string][]string) map[string][]string {
+// knownGoals returns those of the given goals that the lesson has, each once.
+func knownGoals(l *lesson.Lesson, reached map[string][]string) map[string][]string {
 	var known map[string][]string
 	for _, step := range l.Steps {
 		for _, goal := range step.Goals {
@@ -122,7 +122,7 @@ func (m *Manager) buildLesson(r Request) (*Session, *actor, error) {
 	a.clock.autoplay = true
 	a.initSpeed(r.Pace)
 	a.applyStep(step)
-	if err := m.keep(r, s, a, opening{config: cfg}, append(done, persist.Lesson(at))...); err != nil {
+	if err := m.storeNew(r, s, a, opening{config: cfg}, append(done, persist.Lesson(at))...); err != nil {
 		return nil, nil, err
 	}
 	a.savePosition()
@@ -142,7 +142,7 @@ func runUntil(ctx context.Context, t *timeline.Timeline, at raft.Micros) error {
 // firstStep returns the lesson record of a new session.
 func firstStep(r Request, s *Session, l *lesson.Lesson, step *lesson.Step, began raft.Micros) persist.LessonStep {
 	return persist.LessonStep{
-		Lesson: l.Name, Step: step.ID, Began: began, Before: reachable(l, r.Reached), Fingerprints: l.Fingerprints(),
+		Lesson: l.Name, Step: step.ID, Began: began, Before: knownGoals(l, r.Reached), Fingerprints: l.Fingerprints(),
 		Seeds: r.Seeds, Learner: mask(s.id, []byte(r.Learner)),
 	}
 }

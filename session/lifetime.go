@@ -39,8 +39,8 @@ func (l *lifetime) retain()  { l.abandoned = false }
 // end makes the session end even if it has viewers.
 func (l *lifetime) end() { l.ended = true }
 
-// over reports whether the session must be unloaded when the current call returns.
-func (l *lifetime) over(watched bool) bool { return l.ended || l.abandoned && !watched }
+// shouldUnload reports whether the session must be unloaded when the current call returns.
+func (l *lifetime) shouldUnload(watched bool) bool { return l.ended || l.abandoned && !watched }
 
 func (l *lifetime) expired(d demand) bool {
 	return !d.watched && time.Since(l.lastCall) >= l.expiry(d)

@@ -13,17 +13,17 @@ type Shortage struct {
 func (s Shortage) IsNear() bool { return isNear(s.Used, s.Max) }
 
 // Warning logs that a limit is nearly reached, and logs it again only after usage has dropped below 80%. The zero value is ready to use. It is not safe for concurrent use.
-type Warning struct{ given bool }
+type Warning struct{ logged bool }
 
 // Update logs the warning if it is due. hint tells an operator what to do, and attrs are log attributes that say whose limit it is.
 func (w *Warning) Update(log *slog.Logger, s Shortage, hint string, attrs ...any) {
 	switch {
-	case s.IsNear() && !w.given:
-		w.given = true
+	case s.IsNear() && !w.logged:
+		w.logged = true
 		log.Warn("a limit is nearly reached",
 			"limit", string(s.Limit), "used", s.Used, "max", s.Max, "cure", hint, slog.Group("", attrs...))
 	case s.Used*10 < s.Max*8:
-		w.given = false
+		w.logged = false
 	}
 }
 
@@ -57,7 +57,7 @@ func (ad *admission) warn(what limitKey, used, allowed int) {
 	w := ad.warned[what]
 	w.Update(ad.log, Shortage{what.limit, used, allowed}, hints[what.limit], attrs...)
 	ad.warned[what] = w
-	if !w.given {
+	if !w.logged {
 		delete(ad.warned, what)
 	}
 }

@@ -199,7 +199,7 @@ func TestReplaysAreLimited(t *testing.T) {
 	limits.Replays = 1
 	inBubble(t, limits, func(t *testing.T, m *Manager) {
 		s := create(t, m, Request{})
-		mustDo(t, s, `{"do":"seek","at":2000000}`) // longer than youngRun
+		mustDo(t, s, `{"do":"seek","at":2000000}`) // longer than shortRunEvents
 		time.Sleep(2 * keepHistory)                // the history is no longer in memory
 		synctest.Wait()
 		if err := s.live.read(t.Context(), func(a *actor) error { a.viewers.history = history{}; return nil }); err != nil {

@@ -57,7 +57,7 @@ func (m *Manager) resumeOnce(name, id, address string) (*instance, error) {
 		<-load.done
 		// Retry if the attempt failed for a reason that only applies to the first caller.
 		var limit *LimitError
-		lackedID := errors.Is(load.err, ErrUnknown) && m.visits.made(id)
+		lackedID := errors.Is(load.err, ErrUnknown) && m.visits.isVisit(id)
 		otherAddress := load.address != address && errors.As(load.err, &limit) && limit.Limit == LimitSessionsPerAddress
 		if first || !lackedID && !otherAddress {
 			return load.session, load.err
@@ -88,7 +88,7 @@ func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
 		return nil, err
 	}
 	a, err := m.load(name)
-	if errors.Is(err, ErrUnknown) && m.visits.made(id) {
+	if errors.Is(err, ErrUnknown) && m.visits.isVisit(id) {
 		a, err = m.buildVisit(id, address)
 	}
 	if err != nil {

@@ -61,8 +61,8 @@ func newClusterMemory(ctx context.Context, limit int64, ad *admission) *clusterM
 
 func (cm *clusterMemory) bytesAt(t threshold) int64 { return cm.limit / 16 * t.sixteenths }
 
-// tight returns the first threshold in bytes.
-func (cm *clusterMemory) tight() int64 { return cm.bytesAt(thresholds[0]) }
+// firstThreshold returns the first threshold in bytes.
+func (cm *clusterMemory) firstThreshold() int64 { return cm.bytesAt(thresholds[0]) }
 
 func (cm *clusterMemory) limitError() error {
 	return &LimitError{LimitMemory, int(cm.limit >> 20), retryMemory}
@@ -102,7 +102,7 @@ func (cm *clusterMemory) admit(s *instance, a *actor, c claim) error {
 		return nil
 	}
 	s.size.measure(cm, a)
-	s.size.relieve(cm, a)
+	s.size.thinAsNeeded(cm, a)
 	heapFull := c == creating && s.size.isLarge() && budget.HeapNearlyFull()
 	if heapFull {
 		s.size.thin(cm, a, thresholds[0].spacing)
@@ -174,12 +174,12 @@ func (z *clusterSize) update(cm *clusterMemory, a *actor) {
 	if moved || partsChanged {
 		z.measure(cm, a)
 	}
-	z.relieve(cm, a)
+	z.thinAsNeeded(cm, a)
 	cm.reclaimSoon()
 }
 
-// relieve thins the cluster's checkpoints as far as the server's memory requires.
-func (z *clusterSize) relieve(cm *clusterMemory, a *actor) {
+// thinAsNeeded thins the cluster's checkpoints as far as the server's memory requires.
+func (z *clusterSize) thinAsNeeded(cm *clusterMemory, a *actor) {
 	cm.thinAsNeeded(func(t threshold) { z.thin(cm, a, t.spacing) })
 }
 

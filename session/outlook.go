@@ -12,30 +12,30 @@ import (
 
 // outlook is what the pace depends on: what is going to happen in a cluster, and whether it matters to a viewer.
 type outlook struct {
-	c       *sim.Cluster
-	cfg     sim.Config
-	servers [sim.MaxServers + 1]outlookServer
-	led     bool // there is a leader that can commit entries
+	c         *sim.Cluster
+	cfg       sim.Config
+	servers   [sim.MaxServers + 1]outlookServer
+	hasLeader bool // there is a leader that can commit entries
 }
 
 type outlookServer struct {
 	raft.Status
-	runs bool
-	asks bool // it leads, and a read waits for its next round of heartbeats
+	running        bool
+	hasPendingRead bool // it leads, and a read waits for its next round of heartbeats
 }
 
 // outlooks are pooled, because each playing session needs one several times a second.
 var outlooks = sync.Pool{New: func() any { return new(outlook) }}
 
-func look(c *sim.Cluster) *outlook {
+func newOutlook(c *sim.Cluster) *outlook {
 	o := outlooks.Get().(*outlook)
 	o.c, o.cfg = c, c.Settings()
 	for id, s := range o.all() {
 		s.Status, _ = c.StatusOf(id)
-		s.runs = clusterfacts.Running(c, id)
+		s.running = clusterfacts.Running(c, id)
 		leads := s.Role == raft.Leader && clusterfacts.Serves(c, id, &s.Conf)
-		o.led = o.led || leads
-		s.asks = leads && c.IsReading(id)
+		o.hasLeader = o.hasLeader || leads
+		s.hasPendingRead = leads && c.IsReading(id)
 	}
 	return o
 }
@@ -46,8 +46,8 @@ func (o *outlook) reachesMajority(id raft.NodeID) bool {
 	return clusterfacts.Reach(o.c, id, &o.servers[id].Conf).Reached
 }
 
-// forget returns the outlook to its pool. It must not be used afterward.
-func (o *outlook) forget() {
+// release returns the outlook to its pool. It must not be used afterward.
+func (o *outlook) release() {
 	*o = outlook{}
 	outlooks.Put(o)
 }
@@ -88,7 +88,7 @@ func (o *outlook) deadlines() (timeout, heartbeat raft.Micros) {
 		}
 	}
 	for id, s := range o.all() {
-		if !s.runs || s.Role != raft.Leader {
+		if !s.running || s.Role != raft.Leader {
 			continue
 		}
 		next := o.c.ClusterTimeOf(id, s.Heartbeat.Deadline)
@@ -117,8 +117,8 @@ func (o *outlook) deadlines() (timeout, heartbeat raft.Micros) {
 	return timeout, heartbeat
 }
 
-// written reports whether anything is committed other than the no-op of Raft's first leader.
-func (o *outlook) written() bool {
+// hasCommittedWrite reports whether anything is committed other than the no-op of Raft's first leader.
+func (o *outlook) hasCommittedWrite() bool {
 	blank := raft.Index(1)
 	if o.cfg.Algorithm == sim.MultiPaxos {
 		blank = 0
@@ -144,8 +144,8 @@ func (o *outlook) nextVote() raft.Micros {
 	return next
 }
 
-// writing returns the time until the disks finish their pending writes, or 0 if they are idle.
-func (o *outlook) writing() (rest raft.Micros) {
+// remainingWriteTime returns the time until the disks finish their pending writes, or 0 if they are idle.
+func (o *outlook) remainingWriteTime() (rest raft.Micros) {
 	for id := range o.all() {
 		if busy := o.c.DiskBusyUntil(id) - o.c.Now(); busy > rest && o.reachesMajority(id) {
 			rest = busy
@@ -154,46 +154,46 @@ func (o *outlook) writing() (rest raft.Micros) {
 	return rest
 }
 
-// typicalFor returns the typical time of messages like this one.
-func (o *outlook) typicalFor(m *sim.Message) float64 {
+// typicalLatencyOf returns the typical time of messages like this one.
+func (o *outlook) typicalLatencyOf(m *sim.Message) float64 {
 	link := o.cfg.Network
 	from, server := m.From.Node()
 	if to, also := m.To.Node(); server && also {
 		link, _ = o.c.LinkOf(from, to)
 	}
-	return typical(&link, m.Ends-m.Sent)
+	return typicalLatency(&link, m.Ends-m.Sent)
 }
 
 // weight is how much a message matters to a viewer.
 type weight uint8
 
 const (
-	silent weight = iota // nobody receives it
-	minor                // it changes nothing, like most heartbeats
-	news                 // it contains or acknowledges entries or a snapshot, or serves a client
-	ballot               // it belongs to an election that can be won
+	weightNone     weight = iota // nobody receives it
+	weightRoutine                // it changes nothing, like most heartbeats
+	weightData                   // it contains or acknowledges entries or a snapshot, or serves a client
+	weightElection               // it belongs to an election that can be won
 )
 
 // weigh starts from whether a message is routine, and adds what only the cluster's state can tell: a heartbeat matters if
 // a read waits for it, and an election doesn't if the candidate can't win.
 func (o *outlook) weigh(m *sim.Message) weight {
 	to, server := m.To.Node()
-	if m.Dies != "" || server && !o.servers[to].runs {
-		return silent
+	if m.Dies != "" || server && !o.servers[to].running {
+		return weightNone
 	}
 	if candidate, ok := candidateOf(m); ok {
 		if o.reachesMajority(candidate) {
-			return ballot
+			return weightElection
 		}
-		return minor
+		return weightRoutine
 	}
 	if m.Paxos != nil && m.Paxos.Kind == paxos.Ask { // the reply is what matters
-		return minor
+		return weightRoutine
 	}
 	if routine.Is(m, o.matchIndex) && !o.confirmsRead(&m.Raft) {
-		return minor
+		return weightRoutine
 	}
-	return news
+	return weightData
 }
 
 // candidateOf returns the server whose election a message belongs to.
@@ -215,7 +215,7 @@ func candidateOf(m *sim.Message) (id raft.NodeID, ok bool) {
 
 // confirmsRead reports whether a read is waiting for this heartbeat or reply.
 func (o *outlook) confirmsRead(m *raft.Message) bool {
-	return m.Kind == raft.AppendEntries && o.servers[m.From].asks || m.Kind == raft.AppendEntriesReply && o.servers[m.To].asks
+	return m.Kind == raft.AppendEntries && o.servers[m.From].hasPendingRead || m.Kind == raft.AppendEntriesReply && o.servers[m.To].hasPendingRead
 }
 
 // matchIndex returns the leader's match index for the sender of a reply. A server that is no longer the leader learns

@@ -23,9 +23,9 @@ const (
 // Starting a cluster costs as much CPU time as playing one for about 15 seconds, so a rush of visitors can overload a server
 // that has room for all of them. New sessions therefore wait while the playing ones begin to lag.
 const (
-	earlyLag   = maxLag / 8      // a tick with more lag holds back new sessions
-	calmTime   = maxLag / 2      // for this long
-	maxArrival = 5 * time.Second // the longest that a new session waits
+	earlyLag         = maxLag / 8      // a tick with more lag holds back new sessions
+	admissionDelay   = maxLag / 2      // for this long
+	maxAdmissionWait = 5 * time.Second // the longest that a new session waits
 )
 
 // overloadDetector tracks whether the server keeps up with its clusters.
@@ -38,7 +38,7 @@ type overloadDetector struct {
 	windowStart time.Time
 	ticks, late int
 	behind      bool      // the result of the last window
-	calmAt      time.Time // new sessions wait until then
+	admitAt     time.Time // new sessions wait until then
 }
 
 // record counts one tick, and logs when the server enters or leaves the overloaded state.
@@ -66,7 +66,7 @@ func (d *overloadDetector) count(lag time.Duration) (changed bool) {
 	}
 	d.ticks++
 	if lag > earlyLag {
-		d.calmAt = time.Now().Add(calmTime)
+		d.admitAt = time.Now().Add(admissionDelay)
 	}
 	if lag > maxLag {
 		d.late++
@@ -84,19 +84,19 @@ func (d *overloadDetector) overloaded() bool {
 // awaitTurn delays a new session until the playing ones are on time. It returns early if the server is overloaded, so that
 // admission can refuse the session at once.
 func (d *overloadDetector) awaitTurn(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, maxArrival)
+	ctx, cancel := context.WithTimeout(ctx, maxAdmissionWait)
 	defer cancel()
 	if d.queue.Acquire(ctx) != nil {
 		return
 	}
 	defer d.queue.Release()
-	for wait := d.untilCalm(); wait > 0 && !d.overloaded() && ctx.Err() == nil; wait = d.untilCalm() {
+	for wait := d.untilAdmission(); wait > 0 && !d.overloaded() && ctx.Err() == nil; wait = d.untilAdmission() {
 		time.Sleep(wait)
 	}
 }
 
-func (d *overloadDetector) untilCalm() time.Duration {
+func (d *overloadDetector) untilAdmission() time.Duration {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return time.Until(d.calmAt)
+	return time.Until(d.admitAt)
 }

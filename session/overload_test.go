@@ -49,7 +49,7 @@ func TestARushOfNewSessionsYieldsToPlayingOnes(t *testing.T) {
 			go func() {
 				defer close(done)
 				for time.Since(start) < lasting {
-					time.Sleep(calmTime / 2)
+					time.Sleep(admissionDelay / 2)
 					m.overload.record(lag)
 				}
 			}()
@@ -60,10 +60,10 @@ func TestARushOfNewSessionsYieldsToPlayingOnes(t *testing.T) {
 		if got := waited(earlyLag, time.Second); got != 0 {
 			t.Errorf("with ticks on time, a new session waited %v", got)
 		}
-		if got := waited(2*earlyLag, time.Second); got != time.Second+calmTime {
+		if got := waited(2*earlyLag, time.Second); got != time.Second+admissionDelay {
 			t.Errorf("with a second of lag, a new session waited %v", got)
 		}
-		if got := waited(2*earlyLag, time.Minute); got < maxArrival || got > maxArrival+calmTime {
+		if got := waited(2*earlyLag, time.Minute); got < maxAdmissionWait || got > maxAdmissionWait+admissionDelay {
 			t.Errorf("with lasting lag, a new session waited %v", got)
 		}
 	})

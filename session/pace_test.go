@@ -168,7 +168,7 @@ func TestAVisitorHasTimeForTheFirstElection(t *testing.T) {
 		defer s.sub.Close()
 		s.leader()
 		for _, f := range s.flights {
-			if took := s.wall(f.ends).Sub(s.wall(f.sent)); strings.HasPrefix(f.kind, "RequestVote") && (took < firstVote*2/3 || took > 5*time.Second) {
+			if took := s.wall(f.ends).Sub(s.wall(f.sent)); strings.HasPrefix(f.kind, "RequestVote") && (took < introVoteTime*2/3 || took > 5*time.Second) {
 				t.Errorf("the %s sent at %d takes %v", f.kind, f.sent, took)
 			}
 		}

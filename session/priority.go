@@ -60,8 +60,8 @@ func (m *Manager) admitReturn(name, address string) error {
 	return err
 }
 
-// places returns how many clusters a limit allows for this claim.
-func (c claim) places(limit int) int {
+// allowance returns how many clusters a limit allows for this claim.
+func (c claim) allowance(limit int) int {
 	if c >= resuming {
 		return max(limit, (limit*resumingSixteenths+15)/16) // a huge limit overflows
 	}

@@ -18,7 +18,7 @@ const (
 
 // reclaimSoon makes room in the background for clusters that have grown.
 func (cm *clusterMemory) reclaimSoon() {
-	if cm.used.Load() > cm.tight() && cm.watching.CompareAndSwap(false, true) {
+	if cm.used.Load() > cm.firstThreshold() && cm.watching.CompareAndSwap(false, true) {
 		go cm.watch()
 	}
 }
@@ -27,10 +27,10 @@ func (cm *clusterMemory) reclaimSoon() {
 // another request.
 func (cm *clusterMemory) watch() {
 	for short := true; short; {
-		cm.reclaim(cm.tight())
+		cm.reclaim(cm.firstThreshold())
 		usage := cm.shortage()
 		cm.admission.warnOf(usage.Limit, usage.Used, usage.Max)
-		short = cm.used.Load() > cm.tight()
+		short = cm.used.Load() > cm.firstThreshold()
 		select {
 		case <-cm.ctx.Done():
 			return

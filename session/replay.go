@@ -50,17 +50,17 @@ func (s *Session) EventsUpTo(ctx context.Context, branch timeline.ID, after, lim
 // encodedEvent is the typical cost of replaying and encoding an event.
 const encodedEvent = budget.Event + 4
 
-// youngRun is how many events are replayed without a slot. A new page asks for them, and shouldn't wait behind long exports.
-const youngRun = 256
+// shortRunEvents is how many events are replayed without a slot. A new page asks for them, and shouldn't wait behind long exports.
+const shortRunEvents = 256
 
 func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error) error {
 	var kept []chunk
 	var young bool
 	var run *timeline.Replay
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		if branch == Present {
-			young = a.seq() <= youngRun && a.bytes <= clusterBytes
+			young = a.seq() <= shortRunEvents && a.bytes <= clusterBytes
 			var all bool
 			kept, all = a.viewers.history.since(after, a.seq())
 			if all {
@@ -92,8 +92,8 @@ func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit u
 	return nil
 }
 
-// eventsAtOnce is how many bytes are replayed before they are passed on.
-const eventsAtOnce = 64 << 10
+// replayBatchBytes is how many bytes are replayed before they are passed on.
+const replayBatchBytes = 64 << 10
 
 // replayEvents passes on the events of a replay. The consumer may be slow, so the replay slot is released while it
 // reads.
@@ -114,7 +114,7 @@ func (s *Session) replayEvents(ctx context.Context, run *timeline.Replay, yield 
 	if err := run.Events(ctx, func(event []byte) error {
 		found.events = append(append(found.events, event...), ',')
 		found.ends = append(found.ends, uint32(len(found.events)-1))
-		if len(found.events) < eventsAtOnce {
+		if len(found.events) < replayBatchBytes {
 			return nil
 		}
 		if err := handOut(); err != nil {
@@ -138,7 +138,7 @@ func (s *Session) Scenario(ctx context.Context, branch timeline.ID) (sim.Scenari
 	var present func() (sim.Scenario, error)
 	var run *timeline.Replay
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		if branch == Present {
 			present = a.timeline.ScenarioLater()
 		} else {
@@ -164,7 +164,7 @@ func (s *Session) Scenario(ctx context.Context, branch timeline.ID) (sim.Scenari
 func (s *Session) ScenarioAt(ctx context.Context, at raft.Micros) (run sim.Scenario, err error) {
 	var moment *timeline.Moment
 	err = s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		moment, err = a.timeline.Moment(a.timeline.Current(), at, false)
 		return err
 	})
@@ -182,7 +182,7 @@ func (s *Session) ScenarioAt(ctx context.Context, at raft.Micros) (run sim.Scena
 func (s *Session) Branches(ctx context.Context) (Branches, error) {
 	var all Branches
 	err := s.live.read(ctx, func(a *actor) error {
-		a.present()
+		a.advanceAndFlush()
 		all = Branches{Branch: a.timeline.Current(), Branches: a.timeline.Branches()}
 		return nil
 	})
@@ -200,7 +200,7 @@ type Branches struct {
 func (s *Session) Compare(ctx context.Context, one, other timeline.ID) (timeline.Comparison, error) {
 	var prepared *timeline.Comparing
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		prepared, err = a.timeline.Compare(one, other)
 		return err
 	})
@@ -228,7 +228,7 @@ func (a *actor) replay(branch timeline.ID, after uint64) (*timeline.Replay, erro
 func (s *Session) Run(ctx context.Context, branch timeline.ID, at raft.Micros, begin func(sim.Config) func(*sim.Event), end func(*sim.Cluster) error) error {
 	var moment *timeline.Moment
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		if branch == Present {
 			branch = a.timeline.Current()
 		}
@@ -253,7 +253,7 @@ func (s *Session) Run(ctx context.Context, branch timeline.ID, at raft.Micros, b
 func (s *Session) Excerpt(ctx context.Context, branch timeline.ID, at raft.Micros, part timeline.Range, f func(*timeline.Excerpt) error) error {
 	var excerpt *timeline.Excerpt
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		excerpt, err = a.timeline.Excerpt(cmp.Or(branch, a.timeline.Current()), at, part)
 		return err
 	})

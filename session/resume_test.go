@@ -377,7 +377,7 @@ func TestALongReplayQueuesUntilACommandNeedsItAndItsMemoryCounts(t *testing.T) {
 		}
 		dense := halfway()
 		suspendAll(t, m)
-		if used := m.memory.used.Swap(m.memory.tight()); used != 0 {
+		if used := m.memory.used.Swap(m.memory.firstThreshold()); used != 0 {
 			t.Errorf("%d bytes are still counted", used)
 		}
 		long = find(t, m, long.ID())

@@ -54,7 +54,7 @@ func (m *Manager) buildScenario(r Request) (*Session, *actor, error) {
 		a.startLesson(l, at)
 		done = append(done, persist.Lesson(at))
 	}
-	if err := m.keep(r, s, a, opening{config: cfg}, done...); err != nil {
+	if err := m.storeNew(r, s, a, opening{config: cfg}, done...); err != nil {
 		return nil, nil, err
 	}
 	a.savePosition()

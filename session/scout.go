@@ -95,7 +95,7 @@ func (a *actor) plan(cmd *command) bool {
 	if prepare == nil || cmd.scout != nil || cmd.overBudget {
 		return false
 	}
-	a.present()
+	a.advanceAndFlush()
 	cmd.scout = prepare(a.timeline, cmd)
 	if cmd.scout == nil || cmd.scout.Refused() {
 		return false

@@ -99,7 +99,7 @@ func (s *Session) Do(ctx context.Context, raw []byte) (Reply, error) {
 func (s *Session) Keyframe(ctx context.Context) ([]byte, error) {
 	var k *keyframe
 	err := s.live.peek(ctx, func(a *actor) error {
-		a.present()
+		a.advanceAndFlush()
 		k = a.keyframe()
 		return nil
 	})

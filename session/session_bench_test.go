@@ -81,7 +81,7 @@ func BenchmarkKeyframe(b *testing.B) {
 // BenchmarkCreate measures the search for a seed and the creation of the cluster.
 func BenchmarkCreate(b *testing.B) {
 	for b.Loop() {
-		if _, err := open(sim.DefaultConfig(), nil); err != nil {
+		if _, err := chooseOpening(sim.DefaultConfig(), nil); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -8,10 +8,10 @@ import (
 
 // Automatic pacing changes the speed in small steps, so that motion stays smooth. Slowing down takes fewer steps, so that viewers can follow the first message too.
 const (
-	steerEvery  = flushEvery
-	fasterBy    = 1.5
-	slowerBy    = 3
-	unnoticedBy = 1.1 // a smaller change is not made
+	steerEvery     = flushEvery
+	fasterBy       = 1.5
+	slowerBy       = 3
+	minSpeedChange = 1.1 // a smaller change is not made
 )
 
 // pacer controls the speed of a session with automatic pacing.
@@ -38,7 +38,7 @@ func (p *pacer) steer(c *sim.Cluster, scale *timescale, now time.Time, others ..
 	}
 	speed := min(max(target, scale.speed/slowerBy), scale.speed*fasterBy)
 	switch {
-	case speed < scale.speed*unnoticedBy && speed > scale.speed/unnoticedBy:
+	case speed < scale.speed*minSpeedChange && speed > scale.speed/minSpeedChange:
 		p.next = later(scale.wallTime(until), now.Add(steerEvery))
 	case now.Before(p.changed.Add(steerEvery)):
 		p.next = p.changed.Add(steerEvery)

@@ -45,8 +45,8 @@ func (m *Manager) storeOptions() persist.Options {
 	}
 }
 
-// keep stores a new session, with the actions already taken in it.
-func (m *Manager) keep(r Request, s *Session, a *actor, o opening, done ...persist.Record) (err error) {
+// storeNew stores a new session, with the actions already taken in it.
+func (m *Manager) storeNew(r Request, s *Session, a *actor, o opening, done ...persist.Record) (err error) {
 	if err := m.memory.admit(s.live, a, creating); err != nil {
 		return err
 	}

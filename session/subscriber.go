@@ -29,7 +29,7 @@ type Subscriber struct {
 	behind    bool        // frames were dropped: the next frame must be a keyframe
 	successor *Subscriber // receives the remaining replies after Replace
 	wake      chan struct{}
-	resting   func()    // the callback passed to Rest; nil once it has been called
+	onReady   func()    // the callback passed to Rest; nil once it has been called
 	receiving *keyframe // the last frame, if it counts against the quota for keyframes
 	closed    bool
 	once      sync.Once
@@ -111,7 +111,7 @@ func (s *Subscriber) Rest(wake func()) bool {
 	if s.behind || len(s.queue) > 0 {
 		return false
 	}
-	s.resting = wake
+	s.onReady = wake
 	return true
 }
 
@@ -321,8 +321,8 @@ func (s *Subscriber) keepReplies() {
 
 // signal wakes the viewer. The caller holds the lock.
 func (s *Subscriber) signal() {
-	if wake := s.resting; wake != nil {
-		s.resting = nil
+	if wake := s.onReady; wake != nil {
+		s.onReady = nil
 		wake()
 		return
 	}

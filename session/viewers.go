@@ -11,8 +11,8 @@ import (
 
 // viewers are a session's subscribers and the stream of events that they share.
 type viewers struct {
-	subs     []*Subscriber
-	ordinary int // subscribers that don't accept forecasts
+	subs             []*Subscriber
+	withoutForecasts int // subscribers that don't accept forecasts
 
 	counted      int // subscribers that count against the limit
 	limit        int
@@ -50,7 +50,7 @@ func (v *viewers) add(sub *Subscriber) {
 		v.counted++
 	}
 	if !sub.acceptsForecasts {
-		v.ordinary++
+		v.withoutForecasts++
 	}
 }
 
@@ -65,7 +65,7 @@ func (v *viewers) remove(sub *Subscriber) {
 		v.retry.released()
 	}
 	if !sub.acceptsForecasts {
-		v.ordinary--
+		v.withoutForecasts--
 	}
 }
 

@@ -46,7 +46,7 @@ func (s *Session) Why(ctx context.Context, q WhyQuery) (WhyResult, error) {
 	var found WhyResult
 	var whole, recent *timeline.Moment
 	err := s.live.read(ctx, func(a *actor) (err error) {
-		a.present()
+		a.advanceAndFlush()
 		found.Paused = !a.clock.playing && q.At == timeline.Now && (q.Branch == Present || q.Branch == a.timeline.Current())
 		branch := q.Branch
 		if branch == Present {

@@ -22,15 +22,15 @@ const (
 )
 
 func (c *Cluster) doWrite(a *Action) error {
-	return c.operate(a, clientRequest{Op: kv.Put})
+	return c.startOperation(a, clientRequest{Op: kv.Put})
 }
 
 func (c *Cluster) doCAS(a *Action) error {
-	return c.operate(a, clientRequest{Op: kv.CAS})
+	return c.startOperation(a, clientRequest{Op: kv.CAS})
 }
 
 func (c *Cluster) doDelete(a *Action) error {
-	return c.operate(a, clientRequest{Op: kv.Delete})
+	return c.startOperation(a, clientRequest{Op: kv.Delete})
 }
 
 func (c *Cluster) doRead(a *Action) error {
@@ -38,7 +38,7 @@ func (c *Cluster) doRead(a *Action) error {
 	if !isLevel(r.Level) {
 		return bad("level", "read: level is %q, but must be linearizable, lease or stale", a.Level)
 	}
-	return c.operate(a, r)
+	return c.startOperation(a, r)
 }
 
 func levelOf(a *Action) string {
@@ -52,8 +52,8 @@ func isLevel(level string) bool {
 	return level == LevelLinearizable || level == LevelLease || level == LevelStale
 }
 
-// operate starts an operation on an idle client. If there is none, the operation waits in line.
-func (c *Cluster) operate(a *Action, r clientRequest) error {
+// startOperation starts an operation on an idle client. If there is none, the operation waits in line.
+func (c *Cluster) startOperation(a *Action, r clientRequest) error {
 	set(&r.Value, a.Value)
 	set(&r.Expect, a.Expect)
 	r.Key = a.Key
@@ -63,7 +63,7 @@ func (c *Cluster) operate(a *Action, r clientRequest) error {
 	if a.Pinned && a.To == raft.None {
 		return bad("nameless", `%s: "pinned" requires "to"; specify a server, such as "S1"`, a.Do)
 	}
-	if c.load.Clients == maxClients {
+	if c.workload.Clients == maxClients {
 		return impossible("workloadClients", maxClients)
 	}
 	if cl := c.idleClient(); cl != nil {
@@ -74,7 +74,7 @@ func (c *Cluster) operate(a *Action, r clientRequest) error {
 	if len(c.line) == maxWaiting {
 		return impossible("clientsBusy", maxWaiting)
 	}
-	c.wait(r, a.To, a.Pinned)
+	c.enqueueOperation(r, a.To, a.Pinned)
 	return nil
 }
 
@@ -96,13 +96,13 @@ func (c *Cluster) doWorkload(a *Action) error {
 	case w.Clients > 0:
 		c.setWorkload(w)
 		c.emit(Event{Kind: WorkloadSet, Reason: "started", Workload: &w})
-	case c.load.Clients == 0:
+	case c.workload.Clients == 0:
 		return impossible("noWorkload", maxClients)
 	default:
 		c.setWorkload(Workload{})
 		c.emit(Event{Kind: WorkloadSet, Reason: "stopped"})
 	}
-	c.serveLine()
+	c.startWaitingOperations()
 	return nil
 }
 
@@ -128,7 +128,7 @@ func (c *Cluster) doWake(a *Action) error {
 	cl := c.clients[n-1]
 	c.held = slices.DeleteFunc(c.held, cl.isNext)
 	if cl.busy {
-		cl.waited(cl.waitID)
+		cl.endWait(cl.waitID)
 	} else {
 		cl.takeTurn(cl.turnID)
 	}

@@ -8,8 +8,8 @@ import (
 	"raftplayground/raft"
 )
 
-// leading returns the leader of the highest term; nil if there is none.
-func (c *Cluster) leading() *server {
+// currentLeader returns the leader of the highest term; nil if there is none.
+func (c *Cluster) currentLeader() *server {
 	var best *server
 	var highest raft.Term
 	for _, s := range c.servers {
@@ -23,9 +23,9 @@ func (c *Cluster) leading() *server {
 	return best
 }
 
-// byLeader runs do on the leader, which may refuse.
-func (c *Cluster) byLeader(do func(*server) error) error {
-	s := c.leading()
+// onLeader runs do on the leader, which may refuse.
+func (c *Cluster) onLeader(do func(*server) error) error {
+	s := c.currentLeader()
 	if s == nil {
 		return impossible("noLeader")
 	}
@@ -35,7 +35,7 @@ func (c *Cluster) byLeader(do func(*server) error) error {
 	err := do(s)
 	switch {
 	case err == nil:
-		s.replica.carryOut()
+		s.replica.handleReady()
 		return nil
 	case errors.Is(err, raft.ErrConfEarly):
 		return impossible("early", s.id)
@@ -53,7 +53,7 @@ func (c *Cluster) byLeader(do func(*server) error) error {
 
 // doPropose hands the leader a no-op. No client waits for it, so this can load a cluster beyond what its few clients could.
 func (c *Cluster) doPropose(*Action) error {
-	return c.byLeader(func(s *server) error {
+	return c.onLeader(func(s *server) error {
 		err := s.replica.proposeNoOp()
 		if errors.Is(err, raft.ErrFull) || errors.Is(err, paxos.ErrFull) {
 			return outOfRange(DoPropose, wrong("maxInFlight", "%v has reached this limit; raise it, or wait for a commit", s.id))
@@ -66,7 +66,7 @@ func (c *Cluster) doTransfer(a *Action) error {
 	if a.To == raft.None {
 		return bad("nameless", `transfer: specify a server, such as "S1"`)
 	}
-	return c.byLeader(func(s *server) error {
+	return c.onLeader(func(s *server) error {
 		err := s.raft().TransferLeader(s.now(), a.To)
 		if errors.Is(err, raft.ErrTarget) && a.To != s.id {
 			return impossible("notVoter", a.To)
@@ -75,9 +75,9 @@ func (c *Cluster) doTransfer(a *Action) error {
 	})
 }
 
-// change proposes a change to the current members; in a joint configuration, to those of the new one.
-func (c *Cluster) change(change func(now, target *raft.Conf) error) error {
-	return c.byLeader(func(s *server) error {
+// changeMembers proposes a change to the current members; in a joint configuration, to those of the new one.
+func (c *Cluster) changeMembers(change func(now, target *raft.Conf) error) error {
+	return c.onLeader(func(s *server) error {
 		now := s.raft().Status().Conf
 		target := raft.Conf{Voters: slices.Clone(now.Voters), Learners: slices.Clone(now.Learners)}
 		if err := change(&now, &target); err != nil {
@@ -96,7 +96,7 @@ func (c *Cluster) doAddServer(a *Action) error {
 	case a.Server > next:
 		return impossible("nextServer", next)
 	}
-	err := c.change(func(_, conf *raft.Conf) error {
+	err := c.changeMembers(func(_, conf *raft.Conf) error {
 		if slices.Contains(conf.Members(), a.Server) {
 			return impossible("member", a.Server)
 		}
@@ -118,7 +118,7 @@ func (c *Cluster) doAddServer(a *Action) error {
 }
 
 func (c *Cluster) doPromote(a *Action) error {
-	return c.change(func(_, conf *raft.Conf) error {
+	return c.changeMembers(func(_, conf *raft.Conf) error {
 		i := slices.Index(conf.Learners, a.Server)
 		if i < 0 {
 			return impossible("noLearner", a.Server)
@@ -131,7 +131,7 @@ func (c *Cluster) doPromote(a *Action) error {
 
 // doDemote turns a voter into a learner, which still receives the log but no longer counts toward a majority.
 func (c *Cluster) doDemote(a *Action) error {
-	return c.change(func(_, conf *raft.Conf) error {
+	return c.changeMembers(func(_, conf *raft.Conf) error {
 		i := slices.Index(conf.Voters, a.Server)
 		if i < 0 {
 			return impossible("hasNoVote", a.Server)
@@ -143,7 +143,7 @@ func (c *Cluster) doDemote(a *Action) error {
 }
 
 func (c *Cluster) doRemoveServer(a *Action) error {
-	return c.change(func(now, conf *raft.Conf) error {
+	return c.changeMembers(func(now, conf *raft.Conf) error {
 		switch {
 		case slices.Contains(now.Outgoing, a.Server) && !slices.Contains(now.Voters, a.Server):
 			return raft.ErrConfPending // it leaves when that change is complete
@@ -158,14 +158,14 @@ func (c *Cluster) doRemoveServer(a *Action) error {
 }
 
 func (c *Cluster) doJoint(a *Action) error {
-	return c.byLeader(func(s *server) error {
+	return c.onLeader(func(s *server) error {
 		_, err := s.raft().ProposeJoint(s.now(), raft.Conf{Voters: a.Servers})
 		return err
 	})
 }
 
 func (c *Cluster) doLeaveJoint(*Action) error {
-	return c.byLeader(func(s *server) error {
+	return c.onLeader(func(s *server) error {
 		if now := s.raft().Status().Conf; !now.Joint() {
 			return impossible("notJoint")
 		}

@@ -48,7 +48,7 @@ func (c *Cluster) doForce(a *Action) error {
 	e.Hard = s.disk.hard
 	e.Entries = s.disk.after(s.disk.lastIndex() - 1)
 	e.LastIndex = s.disk.lastIndex()
-	c.tell()
+	c.publish()
 	return s.restart()
 }
 
@@ -98,7 +98,7 @@ func (c *Cluster) loseAllBetweenServers() {
 		if m := c.net.flights[i]; m.From.isClient() || m.To.isClient() {
 			i++
 		} else {
-			c.lose(c.net.land(i), lostDown)
+			c.lose(c.net.remove(i), lostDown)
 		}
 	}
 }

@@ -21,8 +21,8 @@ func (c *Cluster) doThaw(a *Action) error {
 	return nil
 }
 
-// running returns an error if the server's process is not running.
-func (s *server) running() error {
+// checkRunning returns an error if the server's process is not running.
+func (s *server) checkRunning() error {
 	switch {
 	case !s.up():
 		return impossible("crashed", s.id)

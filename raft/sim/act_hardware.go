@@ -10,7 +10,7 @@ func (c *Cluster) doWipe(a *Action) error {
 		return impossible("diskEmpty", s.id)
 	}
 	s.wipe()
-	c.wentWithout(Ground{What: GroundWiped, Server: s.id, From: c.now})
+	c.addGround(Ground{What: GroundWiped, Server: s.id, From: c.now})
 	return nil
 }
 
@@ -39,11 +39,11 @@ func (c *Cluster) doDrift(a *Action) error {
 		return outOfRange(DoDrift, wrong("rate", "got %v, but must be between 0.5 and 2, where 1 is an accurate clock", *a.Rate))
 	}
 	s := c.server(a.Server)
-	s.clock.run(c.now, rate)
-	c.clocksApart()
+	s.clock.setRate(c.now, rate)
+	c.checkClockDrift()
 	if s.up() && !s.frozen() {
 		s.sleepUntil(s.replica.Deadline())
 	}
-	c.emit(Event{Kind: DriftChanged, Server: s.id, Rate: s.clock.share(), Timers: s.timers()})
+	c.emit(Event{Kind: DriftChanged, Server: s.id, Rate: s.clock.wireRate(), Timers: s.timers()})
 	return nil
 }

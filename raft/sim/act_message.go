@@ -20,7 +20,7 @@ func (c *Cluster) doManual(a *Action) error {
 		case on && m.Dies == "":
 			m.Ends = raft.Never
 		case !on && m.Ends == raft.Never:
-			c.schedule(m, c.travel(c.net.on(m.From, m.To)))
+			c.schedule(m, c.randomLatency(c.net.settingsFor(m.From, m.To)))
 			c.emit(Event{Kind: Delayed, Reason: "released", Message: m})
 		}
 	}
@@ -58,7 +58,7 @@ func (c *Cluster) doDeliver(a *Action) error {
 	if err != nil {
 		return err
 	}
-	m := c.net.land(i)
+	m := c.net.remove(i)
 	m.Dies = ""
 	c.arrive(m)
 	return nil
@@ -69,7 +69,7 @@ func (c *Cluster) doDrop(a *Action) error {
 	if err != nil {
 		return err
 	}
-	c.lose(c.net.land(i), lostDropped)
+	c.lose(c.net.remove(i), lostDropped)
 	return nil
 }
 
@@ -78,7 +78,7 @@ func (c *Cluster) doDuplicate(a *Action) error {
 	if err != nil {
 		return err
 	}
-	c.double(c.net.flights[i])
+	c.duplicate(c.net.flights[i])
 	return nil
 }
 

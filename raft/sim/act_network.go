@@ -7,7 +7,7 @@ import (
 )
 
 func (c *Cluster) doCut(a *Action) error {
-	if err := c.linkOf(a); err != nil {
+	if err := c.checkLink(a); err != nil {
 		return err
 	}
 	if c.net.cut[a.From][a.To] && (!a.Both || c.net.cut[a.To][a.From]) {
@@ -22,7 +22,7 @@ func (c *Cluster) doCut(a *Action) error {
 }
 
 func (c *Cluster) doHeal(a *Action) error {
-	if err := c.linkOf(a); err != nil {
+	if err := c.checkLink(a); err != nil {
 		return err
 	}
 	if !c.net.cut[a.From][a.To] && !c.net.cut[a.To][a.From] {
@@ -34,7 +34,7 @@ func (c *Cluster) doHeal(a *Action) error {
 	return nil
 }
 
-func (c *Cluster) linkOf(a *Action) error {
+func (c *Cluster) checkLink(a *Action) error {
 	if a.From == a.To || a.From == raft.None || a.To == raft.None {
 		return bad("sameServer", "%s: a link must connect two different servers", a.Do)
 	}
@@ -53,7 +53,7 @@ func (c *Cluster) doPartition(a *Action) error {
 	cut := c.net.cut
 	for from := 1; from <= len(c.servers); from++ {
 		for to := 1; to <= len(c.servers); to++ {
-			cut[from][to] = from != to && !share(groups, raft.NodeID(from), raft.NodeID(to))
+			cut[from][to] = from != to && !inSameGroup(groups, raft.NodeID(from), raft.NodeID(to))
 		}
 	}
 	if cut == c.net.cut {
@@ -83,7 +83,7 @@ func (c *Cluster) ungrouped(groups [][]raft.NodeID) []raft.NodeID {
 	return rest
 }
 
-func share(groups [][]raft.NodeID, a, b raft.NodeID) bool {
+func inSameGroup(groups [][]raft.NodeID, a, b raft.NodeID) bool {
 	return slices.ContainsFunc(groups, func(g []raft.NodeID) bool { return slices.Contains(g, a) && slices.Contains(g, b) })
 }
 

@@ -69,13 +69,13 @@ func (c *Cluster) setBroken(a *Action, broken bool) error {
 	case !broken && !was:
 		return impossible("ruleKept")
 	}
-	c.ruleSet(a.Rule, broken)
+	c.recordRuleChange(a.Rule, broken)
 	return c.reconfigure(cfg, e)
 }
 
 func (c *Cluster) reconfigure(cfg Config, e Event) error {
 	c.cfg = cfg
-	c.promisesApart()
+	c.checkLeaseAssumptions()
 	c.emit(e)
 	for _, s := range c.servers {
 		if err := s.reconfigure(); err != nil {
@@ -105,6 +105,6 @@ func (s *server) configure() error {
 		return err
 	}
 	s.machine.Forget(s.c.cfg.Broken.Has(raft.RuleExactlyOnce))
-	s.replica.carryOut()
+	s.replica.handleReady()
 	return nil
 }

@@ -6,12 +6,12 @@ func (c *Cluster) doTimeout(a *Action) error {
 	case !s.up():
 		return impossible("crashed", s.id)
 	case s.frozen():
-		return s.running()
+		return s.checkRunning()
 	case s.leads():
 		return impossible("leads", s.id)
 	}
 	s.replica.Campaign(s.now())
-	s.replica.carryOut()
+	s.replica.handleReady()
 	return nil
 }
 
@@ -21,10 +21,10 @@ func (c *Cluster) doBeat(a *Action) error {
 	case !s.up() || !s.leads():
 		return impossible("noBeat", s.id)
 	case s.frozen():
-		return s.running()
+		return s.checkRunning()
 	}
 	s.replica.Beat(s.now())
-	s.replica.carryOut()
+	s.replica.handleReady()
 	return nil
 }
 
@@ -41,7 +41,7 @@ func (c *Cluster) doRestart(a *Action) error {
 	s := c.server(a.Server)
 	switch {
 	case s.frozen():
-		return s.running()
+		return s.checkRunning()
 	case s.up():
 		return impossible("running", s.id)
 	case s.former > 0:
@@ -52,7 +52,7 @@ func (c *Cluster) doRestart(a *Action) error {
 
 func (c *Cluster) doSnapshot(a *Action) error {
 	s := c.server(a.Server)
-	if err := s.running(); err != nil {
+	if err := s.checkRunning(); err != nil {
 		return err
 	}
 	if err := s.replica.(*raftReplica).snapshot(); err != nil {

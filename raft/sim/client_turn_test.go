@@ -26,7 +26,7 @@ func TestClientTriesAllServersDespiteWrongLeader(t *testing.T) {
 			notLeader(3)
 		} else {
 			notLeader(raft.None)
-			cl.waited(cl.waitID)
+			cl.endWait(cl.waitID)
 		}
 	}
 	if len(asked) != 5 {
@@ -47,7 +47,7 @@ func TestRedirectLoopEnds(t *testing.T) {
 		c.now += 1_000
 		if cl.noLeader {
 			c.now += clientPause
-			cl.waited(cl.waitID)
+			cl.endWait(cl.waitID)
 			continue
 		}
 		if sent > 1_000 {

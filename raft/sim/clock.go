@@ -21,8 +21,8 @@ type clock struct {
 	frac  int64       // the rest of that reading, in millionths of a microsecond
 }
 
-// exact returns a clock that shows cluster time.
-func exact() clock { return clock{rate: trueRate} }
+// exactClock returns a clock that shows cluster time.
+func exactClock() clock { return clock{rate: trueRate} }
 
 // isExact reports whether the clock has always shown cluster time.
 func (k *clock) isExact() bool { return k.rate == trueRate && k.since == 0 }
@@ -57,8 +57,8 @@ func (k *clock) cluster(local raft.Micros) raft.Micros {
 	return k.since + raft.Micros(whole*trueRate+(rest+k.rate-1)/k.rate)
 }
 
-// run changes the clock's rate at a cluster time.
-func (k *clock) run(at raft.Micros, rate int64) {
+// setRate changes the clock's rate at a cluster time.
+func (k *clock) setRate(at raft.Micros, rate int64) {
 	shown, frac := k.at(at)
 	*k = clock{rate: rate, since: at, shown: shown, frac: frac}
 }
@@ -69,5 +69,5 @@ func rateOf(share float64) (rate int64, ok bool) {
 	return rate, rate >= slowest && rate <= fastest
 }
 
-// share returns the rate in the wire format.
-func (k *clock) share() float64 { return float64(k.rate) / float64(trueRate) }
+// wireRate returns the rate in the wire format.
+func (k *clock) wireRate() float64 { return float64(k.rate) / float64(trueRate) }

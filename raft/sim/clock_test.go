@@ -13,7 +13,7 @@ import (
 func TestClockMatchesExactArithmetic(t *testing.T) {
 	for seed := range uint64(50) {
 		r := random.Source(seed)
-		k, now := exact(), raft.Micros(0)
+		k, now := exactClock(), raft.Micros(0)
 		shown := new(big.Rat) // in microseconds
 		span := []int64{3, 1_000, 1_000_000, 40 * 24 * 3600 * 1_000_000}[seed%4]
 		for range 200 {
@@ -30,7 +30,7 @@ func TestClockMatchesExactArithmetic(t *testing.T) {
 				t.Fatalf("seed %d: %+v shows %d first at %d, where it shows %d, and %d before", seed, k, later, at, k.local(at), k.local(at-1))
 			}
 			if r.Happens(0.5) {
-				k.run(now, r.Between(slowest, fastest))
+				k.setRate(now, r.Between(slowest, fastest))
 				if k.local(now) != got {
 					t.Fatalf("seed %d: %+v jumps from %d to %d", seed, k, got, k.local(now))
 				}
@@ -50,14 +50,14 @@ func TestClockRates(t *testing.T) {
 			t.Errorf("rate %v is accepted", share)
 		}
 	}
-	if k := (clock{rate: 1_100_000}); k.share() != 1.1 {
-		t.Errorf("share() = %v", k.share())
+	if k := (clock{rate: 1_100_000}); k.wireRate() != 1.1 {
+		t.Errorf("share() = %v", k.wireRate())
 	}
 }
 
 func TestClockKeepsNever(t *testing.T) {
-	k := exact()
-	k.run(5, 700_000)
+	k := exactClock()
+	k.setRate(5, 700_000)
 	if k.cluster(raft.Never) != raft.Never {
 		t.Error(k.cluster(raft.Never))
 	}

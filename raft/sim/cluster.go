@@ -27,23 +27,23 @@ type Cluster struct {
 	manual bool         // manual mode: nothing arrives and no timer expires by itself
 	held   []occurrence // waits that have ended in manual mode and can be triggered
 
-	servers []*server // S1 first
-	soonest int       // index of the server whose timer expires first
-	net     network
-	clients []*client   // C1 first; only those that have been used
-	contact raft.NodeID // the server that clients without a known leader ask; None: any
-	load    Workload
-	ops     operations
-	line    []waitingOperation // oldest first; empty while a client is idle
+	servers  []*server // S1 first
+	soonest  int       // index of the server whose timer expires first
+	net      network
+	clients  []*client   // C1 first; only those that have been used
+	contact  raft.NodeID // the server that clients without a known leader ask; None: any
+	workload Workload
+	ops      operations
+	line     []waitingOperation // oldest first; empty while a client is idle
 
 	action   *Action // memory for the current action
 	acting   bool    // the current action hasn't caused an event yet
-	commands commands
+	commands commandCache
 
 	observe         func(*Event)
 	guards          func(raft.NodeID, *raft.Fact)
 	checkers        []Checker
-	judged          [kindsEnd]bool // the kinds of events that any checker needs
+	checkedKinds    [kindsEnd]bool // the kinds of events that any checker needs
 	found           []*Violation   // violations found by the checkers in the current event
 	violations      []Violation
 	committed       committed
@@ -100,12 +100,12 @@ func New(cfg Config, observe func(*Event), checkers ...Checker) (*Cluster, error
 		}
 	}
 	for _, kind := range Kinds() {
-		c.judged[kind] = slices.ContainsFunc(checkers, func(checker Checker) bool {
+		c.checkedKinds[kind] = slices.ContainsFunc(checkers, func(checker Checker) bool {
 			choosy, ok := checker.(Choosy)
 			return !ok || choosy.Matters(kind)
 		})
 	}
-	c.firstGrounds()
+	c.addInitialGrounds()
 	count := cfg.Servers
 	if cfg.Start != nil {
 		count = len(cfg.Start.Servers)
@@ -117,7 +117,7 @@ func New(cfg Config, observe func(*Event), checkers ...Checker) (*Cluster, error
 	}
 	if cfg.Start != nil {
 		c.begin(cfg.Start)
-		c.promisesApart()
+		c.checkLeaseAssumptions()
 	}
 	for i, s := range c.servers {
 		if cfg.Start != nil && cfg.Start.Servers[i].Crashed {
@@ -169,7 +169,7 @@ func (c *Cluster) RunUntil(t raft.Micros) {
 		if s != nil {
 			s.tick()
 		} else {
-			c.happen(c.queue.pop())
+			c.handle(c.queue.pop())
 		}
 	}
 	c.now = max(c.now, t)
@@ -190,7 +190,7 @@ func (c *Cluster) Do(a Action) error {
 		c.action = new(Action)
 	}
 	*c.action = a
-	if err := c.known(c.action, v); err != nil {
+	if err := c.checkServers(c.action, v); err != nil {
 		return err
 	}
 	c.acting = true
@@ -234,17 +234,17 @@ func (c *Cluster) wakeAt(s *server, at raft.Micros) {
 	}
 }
 
-func (c *Cluster) happen(o *occurrence) {
-	switch o.what {
+func (c *Cluster) handle(o *occurrence) {
+	switch o.kind {
 	case messageEnds:
-		c.messageEnds(o.who)
+		c.messageEnds(o.id)
 	case writeEnds:
-		c.servers[o.who-1].writeEnds(o.life, o.seq)
+		c.servers[o.id-1].writeEnds(o.generation, o.seq)
 	case clientWaited, clientTurn:
 		if c.manual {
 			c.held = append(c.held, *o)
 		} else {
-			c.clients[o.who-1].happen(o)
+			c.clients[o.id-1].handle(o)
 		}
 	}
 }
@@ -254,7 +254,7 @@ func (c *Cluster) server(id raft.NodeID) *server { return c.servers[id-1] }
 // emit reports an event.
 func (c *Cluster) emit(e Event) {
 	c.event, c.eventIsFull = e, true
-	c.tell()
+	c.publish()
 }
 
 // newFullEvent returns an empty event for the caller to fill in before it calls publish. Unlike emit, it copies nothing.
@@ -282,8 +282,8 @@ func (c *Cluster) newEvent(k Kind) *Event {
 	return e
 }
 
-// tell numbers the event and passes it to the checkers and the observer, followed by the events of new violations.
-func (c *Cluster) tell() {
+// publish numbers the event and passes it to the checkers and the observer, followed by the events of new violations.
+func (c *Cluster) publish() {
 	e := &c.event
 	c.seq++
 	e.Seq, e.At = c.seq, c.now
@@ -292,8 +292,8 @@ func (c *Cluster) tell() {
 		c.acting = false
 		c.eventIsFull = true
 	}
-	if c.judged[e.Kind] {
-		c.judge(e)
+	if c.checkedKinds[e.Kind] {
+		c.runCheckers(e)
 	}
 	if e.Kind == ViolationFound {
 		c.violationEvents = append(c.violationEvents, e.AppendJSON(nil))
@@ -303,12 +303,12 @@ func (c *Cluster) tell() {
 		c.observe(e)
 	}
 	if len(c.found) > 0 {
-		c.tellViolations()
+		c.publishViolations()
 	}
 }
 
-// judge passes an event to the checkers.
-func (c *Cluster) judge(e *Event) {
+// runCheckers passes an event to the checkers.
+func (c *Cluster) runCheckers(e *Event) {
 	for _, checker := range c.checkers {
 		if v := checker.Check(e); v != nil {
 			c.found = append(c.found, v)
@@ -316,11 +316,11 @@ func (c *Cluster) judge(e *Event) {
 	}
 }
 
-func (c *Cluster) tellViolations() {
+func (c *Cluster) publishViolations() {
 	found := c.found
 	c.found = nil
 	for _, v := range found {
-		c.violated(raft.None, v)
+		c.reportViolation(raft.None, v)
 	}
 }
 
@@ -331,7 +331,7 @@ func (c *Cluster) IsSound() bool { return len(c.grounds) == 0 }
 // with the same history.
 func (c *Cluster) Clone(observe func(*Event)) *Cluster {
 	d := new(Cluster)
-	c.copyTo(d, observe, func(int) *machine { return new(machine) })
+	c.copyTo(d, observe, func(int) *serverBuffer { return new(serverBuffer) })
 	d.checkers = make([]Checker, 0, len(c.checkers))
 	for _, checker := range c.checkers {
 		d.checkers = append(d.checkers, checker.Clone())
@@ -339,8 +339,8 @@ func (c *Cluster) Clone(observe func(*Event)) *Cluster {
 	return d
 }
 
-// machine is the memory for a copy of a server.
-type machine struct {
+// serverBuffer is the memory for a copy of a server.
+type serverBuffer struct {
 	server server
 	raft   raftReplica
 	node   raft.Node
@@ -348,7 +348,7 @@ type machine struct {
 }
 
 // copyTo copies all but the checkers. place returns memory for the copy of a server, by its position.
-func (c *Cluster) copyTo(d *Cluster, observe func(*Event), place func(int) *machine) {
+func (c *Cluster) copyTo(d *Cluster, observe func(*Event), place func(int) *serverBuffer) {
 	*d = *c
 	d.observe = observe
 	d.guards = nil

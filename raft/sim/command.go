@@ -6,15 +6,15 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// commands decodes the commands in entries. All servers apply the same entries at nearly the same time, so caching the last
+// commandCache decodes the commands in entries. All servers apply the same entries at nearly the same time, so caching the last
 // command means that each is decoded once.
-type commands struct {
+type commandCache struct {
 	data    []byte
 	command kv.Command
 	err     error
 }
 
-func (c *commands) read(data []byte) (kv.Command, error) {
+func (c *commandCache) read(data []byte) (kv.Command, error) {
 	if c.data == nil || !bytes.Equal(data, c.data) {
 		c.data = data
 		c.command, c.err = kv.Decode(data)

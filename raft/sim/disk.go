@@ -12,11 +12,11 @@ type disk struct {
 	snapshot *raft.Snapshot
 	entries  []raft.Entry // the entries after the snapshot; never modified in place, because clones share them
 
-	write  raft.Micros // the duration of a write
-	writes []raft.Save // pending, in order
-	done   raft.Save   // the last completed write
-	busy   raft.Micros // when the last write that has begun will be complete
-	joined int         // with group commit: how many pending writes after the first complete together with it
+	write     raft.Micros // the duration of a write
+	writes    []raft.Save // pending, in order
+	done      raft.Save   // the last completed write
+	busyUntil raft.Micros // when the last write that has begun will be complete
+	joined    int         // with group commit: how many pending writes after the first complete together with it
 
 	backlog int // the size of the pending writes
 }
@@ -35,7 +35,7 @@ func (d *disk) after(index raft.Index) []raft.Entry {
 	return d.entries[min(max(index, d.base())-d.base(), raft.Index(len(d.entries))):]
 }
 
-func (d *disk) found() raft.Restored {
+func (d *disk) contents() raft.Restored {
 	return raft.Restored{HardState: d.hard, Snapshot: d.snapshot, Entries: slices.Clone(d.entries), AnyTerms: true}
 }
 
@@ -59,16 +59,16 @@ func (d *disk) schedule(s *server, seq raft.Seq) {
 	if d.joined > 0 {
 		d.joined--
 	} else {
-		d.busy = max(d.busy, s.c.now) + d.write
-		d.joined = s.c.cfg.group(len(d.writes)) - 1
+		d.busyUntil = max(d.busyUntil, s.c.now) + d.write
+		d.joined = s.c.cfg.groupSize(len(d.writes)) - 1
 	}
-	s.c.queue.push(occurrence{at: d.busy, what: writeEnds, who: uint64(s.id), life: s.life, seq: seq})
+	s.c.queue.push(occurrence{at: d.busyUntil, kind: writeEnds, id: uint64(s.id), generation: s.generation, seq: seq})
 }
 
 // reschedule starts the pending writes over at the disk's current speed.
 func (d *disk) reschedule(s *server) {
-	s.c.queue.remove(func(o occurrence) bool { return o.what == writeEnds && o.who == uint64(s.id) })
-	d.busy, d.joined = 0, 0
+	s.c.queue.remove(func(o occurrence) bool { return o.kind == writeEnds && o.id == uint64(s.id) })
+	d.busyUntil, d.joined = 0, 0
 	for i := range d.writes {
 		if i == 0 || !s.c.cfg.Engine.writesInTurn() {
 			d.schedule(s, d.writes[i].Seq)
@@ -76,17 +76,17 @@ func (d *disk) reschedule(s *server) {
 	}
 }
 
-// idle returns when the pending writes will be complete, if the disk stays as fast as it is.
-func (d *disk) idle(cfg *Config) raft.Micros {
+// idleAt returns when the pending writes will be complete, if the disk stays as fast as it is.
+func (d *disk) idleAt(cfg *Config) raft.Micros {
 	if waiting := len(d.writes) - 1 - d.joined; waiting > 0 && cfg.Engine.writesInTurn() {
-		group := cfg.group(waiting)
-		return d.busy + raft.Micros((waiting+group-1)/group)*d.write
+		group := cfg.groupSize(waiting)
+		return d.busyUntil + raft.Micros((waiting+group-1)/group)*d.write
 	}
-	return d.busy
+	return d.busyUntil
 }
 
-// group returns how many of the writes that wait for a disk it completes together.
-func (c *Config) group(waiting int) int {
+// groupSize returns how many of the writes that wait for a disk it completes together.
+func (c *Config) groupSize(waiting int) int {
 	switch {
 	case !c.GroupCommit:
 		return 1
@@ -134,7 +134,7 @@ func (d *disk) put(es, log []raft.Entry) {
 
 func (d *disk) crash() {
 	d.writes, d.backlog = nil, 0
-	d.busy, d.joined = 0, 0
+	d.busyUntil, d.joined = 0, 0
 }
 
 func (d *disk) empty() bool { return d.hard == raft.HardState{} && d.lastIndex() == 0 }

@@ -65,16 +65,16 @@ func (o *object) command(data []byte) {
 	if command.Op != kv.Register {
 		inner.text("key", command.Key)
 		inner.text("value", command.Value)
-		inner.someText("expect", command.Expect)
+		inner.optionalText("expect", command.Expect)
 	}
 	o.b = append(inner.b, '}')
 }
 
 func (o *object) conf(c *raft.Conf) {
 	o.nodes("voters", c.Voters)
-	o.someNodes("votersOutgoing", c.Outgoing)
-	o.someNodes("learners", c.Learners)
-	o.someNodes("learnersNext", c.LearnersNext)
+	o.optionalNodes("votersOutgoing", c.Outgoing)
+	o.optionalNodes("learners", c.Learners)
+	o.optionalNodes("learnersNext", c.LearnersNext)
 }
 
 func (o *object) snapshot(s *raft.Snapshot) {
@@ -91,8 +91,8 @@ func (o *object) snapshotConf(conf *raft.Conf) {
 	o.b = append(inner.b, '}')
 }
 
-// someSnapshot writes a snapshot's metadata, or nothing if there is no snapshot.
-func (o *object) someSnapshot(s *raft.Snapshot) {
+// optionalSnapshot writes a snapshot's metadata, or nothing if there is no snapshot.
+func (o *object) optionalSnapshot(s *raft.Snapshot) {
 	if s == nil {
 		return
 	}

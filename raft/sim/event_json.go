@@ -30,7 +30,7 @@ func (e *Event) AppendJSON(b []byte) []byte {
 	case e.Paxos != nil:
 		o.paxosFact(e.Kind, e.Paxos)
 	default:
-		o.own(e)
+		o.simulationFields(e)
 	}
 	return append(o.b, '}')
 }
@@ -52,7 +52,7 @@ func (o *object) fact(k Kind, f *raft.Fact) {
 		o.uint("from", uint64(f.FromTerm))
 		o.uint("to", uint64(f.Term))
 		o.peer(f.Peer)
-		o.someNode("votedFor", f.VotedFor)
+		o.optionalNode("votedFor", f.VotedFor)
 	case RoleChanged:
 		o.text("from", f.FromRole.String())
 		o.text("to", f.Role.String())
@@ -72,7 +72,7 @@ func (o *object) fact(k Kind, f *raft.Fact) {
 		}
 		o.uint("term", uint64(f.Term))
 		o.bool("granted", f.Granted)
-		o.someNode("votedFor", f.VotedFor)
+		o.optionalNode("votedFor", f.VotedFor)
 		o.uint("lastLogIndex", uint64(f.Index))
 		o.uint("lastLogTerm", uint64(f.LogTerm))
 		o.uint("ownLastLogIndex", uint64(f.OwnIndex))
@@ -109,13 +109,13 @@ func (o *object) fact(k Kind, f *raft.Fact) {
 	case Ignored:
 		o.peer(f.Peer)
 		o.uint("term", uint64(f.Term))
-		o.some("ownTerm", uint64(f.OwnTerm))
+		o.optionalUint("ownTerm", uint64(f.OwnTerm))
 	case Refused:
 		o.peer(f.Peer)
 		o.uint("term", uint64(f.Term))
 		o.uint("prevLogIndex", uint64(f.Index))
 		o.uint("prevLogTerm", uint64(f.LogTerm))
-		o.some("ownTerm", uint64(f.OwnTerm))
+		o.optionalUint("ownTerm", uint64(f.OwnTerm))
 	case Appended:
 		o.uint("index", uint64(f.Entries[0].Index))
 		o.entries("entries", f.Entries)
@@ -140,31 +140,31 @@ func (o *object) fact(k Kind, f *raft.Fact) {
 		if f.Reason == raft.ReasonCounted {
 			o.nodes("on", f.Servers)
 			o.majority(f)
-			o.some("ownTerm", uint64(f.OwnTerm))
+			o.optionalUint("ownTerm", uint64(f.OwnTerm))
 		}
-		o.some("leaderCommit", uint64(f.Next))
-		o.some("lastIndex", uint64(f.OwnIndex))
+		o.optionalUint("leaderCommit", uint64(f.Next))
+		o.optionalUint("lastIndex", uint64(f.OwnIndex))
 	}
 	if f.Broken {
 		o.bool("broken", true)
 	}
 }
 
-// own writes the fields of an event of the simulation.
-func (o *object) own(e *Event) {
+// simulationFields writes the fields of an event of the simulation.
+func (o *object) simulationFields(e *Event) {
 	switch e.Kind {
 	case Sent:
 		o.message("message", e.Message)
-		o.fate(e.Message)
+		o.endTime(e.Message)
 	case Delivered, Lost, Queued:
-		o.passage(e.Message)
+		o.messageRef(e.Message)
 	case Delayed:
-		o.passage(e.Message)
-		o.fate(e.Message)
+		o.messageRef(e.Message)
+		o.endTime(e.Message)
 	case Duplicated:
-		o.passage(e.Message)
+		o.messageRef(e.Message)
 		o.message("copy", e.Copy)
-		o.fate(e.Copy)
+		o.endTime(e.Copy)
 	case Persisted:
 		o.hardState(e.Hard)
 		o.uint("lastIndex", uint64(e.LastIndex))
@@ -181,18 +181,18 @@ func (o *object) own(e *Event) {
 		o.uint("fromIndex", uint64(e.FromIndex))
 		o.entries("entries", e.Entries)
 		o.int("lost", int64(e.Lost))
-		o.someSnapshot(e.Snapshot)
+		o.optionalSnapshot(e.Snapshot)
 	case Forced:
 		o.hardState(e.Hard)
 		o.uint("lastIndex", uint64(e.LastIndex))
 		o.entries("entries", e.Entries)
 		o.int("lost", int64(e.Lost))
-		o.some("fromIndex", uint64(e.FromIndex))
+		o.optionalUint("fromIndex", uint64(e.FromIndex))
 		o.any("former", e.Former)
 	case Wiped:
 		o.hardState(e.Hard)
 		o.uint("lastIndex", uint64(e.LastIndex))
-		o.someSnapshot(e.Snapshot)
+		o.optionalSnapshot(e.Snapshot)
 	case Loaded:
 		o.snapshot(e.Snapshot)
 		o.any("machine", e.Machine)
@@ -221,8 +221,8 @@ func (o *object) own(e *Event) {
 		o.node("to", e.To)
 		o.bool("both", e.Both)
 	case NetworkChanged:
-		o.someNode("from", e.From)
-		o.someNode("to", e.To)
+		o.optionalNode("from", e.From)
+		o.optionalNode("to", e.To)
 		o.network(e.Network)
 	case WorkloadSet:
 		o.workload(e.Workload)
@@ -254,7 +254,7 @@ func (o *object) majority(f *raft.Fact) {
 	}
 }
 
-func (o *object) peer(id raft.NodeID) { o.someNode("peer", id) }
+func (o *object) peer(id raft.NodeID) { o.optionalNode("peer", id) }
 
 // options writes the core's options except for its durations.
 func (o *object) options(c *Config) {
@@ -277,7 +277,7 @@ func (o *object) hardState(h raft.HardState) {
 	o.key("hardState")
 	inner := object{append(o.b, '{')}
 	inner.uint("currentTerm", uint64(h.CurrentTerm))
-	inner.someNode("votedFor", h.VotedFor)
+	inner.optionalNode("votedFor", h.VotedFor)
 	o.b = append(inner.b, '}')
 }
 
@@ -338,7 +338,7 @@ func (o *object) operation(e *Event) {
 	}
 	if e.Kind == Returned && e.Reason != OutcomeUnknown && e.Reason != OutcomeExpired {
 		o.text("result", op.Result)
-		o.some("index", uint64(op.Index))
+		o.optionalUint("index", uint64(op.Index))
 	}
 }
 
@@ -347,16 +347,16 @@ func (o *object) request(op *Operation) {
 	o.text("op", op.Op)
 	o.text("key", op.Key)
 	o.text("value", op.Value)
-	o.someText("expect", op.Expect)
-	o.someText("level", op.Level)
+	o.optionalText("expect", op.Expect)
+	o.optionalText("level", op.Level)
 }
 
 func (o *object) violation(v *Violation) {
 	o.text("property", v.Property)
 	o.nodes("servers", v.Servers)
-	o.some("index", uint64(v.Index))
-	o.some("term", uint64(v.Term))
-	o.some("earlier", v.Earlier)
+	o.optionalUint("index", uint64(v.Index))
+	o.optionalUint("term", uint64(v.Term))
+	o.optionalUint("earlier", v.Earlier)
 	o.text("detail", v.Detail)
 	if v.Code != "" {
 		o.text("code", v.Code)

@@ -5,15 +5,15 @@ import "raftplayground/raft/random"
 // Foresight previews what happens next in a cluster, without its checkers. It reuses its memory for each preview.
 type Foresight struct {
 	cluster  Cluster
-	machines [MaxServers]machine
+	machines [MaxServers]serverBuffer
 	spare    []*Message
 }
 
 // Of returns a copy of a cluster, which continues independently and is valid until Forget.
 func (f *Foresight) Of(c *Cluster, observe func(*Event)) *Cluster {
 	d := &f.cluster
-	c.copyTo(d, observe, func(i int) *machine { return &f.machines[i] })
-	d.judged = [kindsEnd]bool{}
+	c.copyTo(d, observe, func(i int) *serverBuffer { return &f.machines[i] })
+	d.checkedKinds = [kindsEnd]bool{}
 	d.net.spare = f.spare
 	return d
 }

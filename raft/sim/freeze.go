@@ -6,8 +6,8 @@ import (
 	"raftplayground/raft"
 )
 
-// inboxRoom is how many messages a frozen server can receive. Further ones are lost, as with a full socket buffer.
-const inboxRoom = 256
+// inboxCapacity is how many messages a frozen server can receive. Further ones are lost, as with a full socket buffer.
+const inboxCapacity = 256
 
 // stall is the state of a server whose process is frozen, as after SIGSTOP. The machine keeps running and collects what the
 // process will find when it continues.
@@ -48,14 +48,14 @@ func (s *server) thaw() {
 		if a := &waiting.arrivals[i]; a.written != 0 {
 			s.persisted(a.written)
 		} else {
-			s.take(&a.message)
+			s.receive(&a.message)
 		}
 	}
 }
 
 // queueUp stores a message until the server continues.
 func (s *server) queueUp(m *Message) {
-	if s.stall.messages == inboxRoom {
+	if s.stall.messages == inboxCapacity {
 		s.c.lose(m, lostFull)
 		return
 	}

@@ -26,33 +26,33 @@ const (
 	GroundBug     = "bug"     // the servers have a Bug
 )
 
-// firstGrounds records the grounds of the initial configuration. Rules that are turned off from the start are also reported as
+// addInitialGrounds records the grounds of the initial configuration. Rules that are turned off from the start are also reported as
 // the run's first events.
-func (c *Cluster) firstGrounds() {
+func (c *Cluster) addInitialGrounds() {
 	for _, r := range raft.Rules() {
 		if c.cfg.Broken.Has(r) {
-			c.ruleSet(r.String(), true)
+			c.recordRuleChange(r.String(), true)
 			c.emit(Event{Kind: RuleSet, Rule: r, Reason: "broken"})
 		}
 	}
 	for _, r := range paxos.Rules() {
 		if c.cfg.BrokenPaxos.Has(r) {
-			c.ruleSet(r.String(), true)
+			c.recordRuleChange(r.String(), true)
 			c.emit(Event{Kind: RuleSet, PaxosRule: r, Reason: "broken"})
 		}
 	}
 	if c.cfg.Bug != "" {
-		c.wentWithout(Ground{What: GroundBug})
+		c.addGround(Ground{What: GroundBug})
 	}
 	if c.cfg.Start != nil {
-		c.wentWithout(Ground{What: GroundStart})
+		c.addGround(Ground{What: GroundStart})
 	}
 }
 
 // maxGrounds bounds the list, however often rules are turned off and on. The oldest finished ground is dropped first.
 const maxGrounds = 64
 
-func (c *Cluster) wentWithout(g Ground) {
+func (c *Cluster) addGround(g Ground) {
 	if len(c.grounds) == maxGrounds {
 		over := slices.IndexFunc(c.grounds, func(g Ground) bool { return g.To != nil })
 		c.grounds = slices.Delete(c.grounds, max(over, 0), max(over, 0)+1)
@@ -60,10 +60,10 @@ func (c *Cluster) wentWithout(g Ground) {
 	c.grounds = append(c.grounds, g)
 }
 
-// ruleSet records that a rule was turned off or on.
-func (c *Cluster) ruleSet(name string, broken bool) {
+// recordRuleChange records that a rule was turned off or on.
+func (c *Cluster) recordRuleChange(name string, broken bool) {
 	if broken {
-		c.wentWithout(Ground{What: GroundRule, Rule: name, From: c.now})
+		c.addGround(Ground{What: GroundRule, Rule: name, From: c.now})
 		return
 	}
 	for i := range c.grounds {
@@ -74,9 +74,9 @@ func (c *Cluster) ruleSet(name string, broken bool) {
 	}
 }
 
-// promisesApart records whether leases are reliable. They rely on the clocks and on the options of all servers.
-func (c *Cluster) promisesApart() {
-	c.clocksApart()
+// checkLeaseAssumptions records whether leases are reliable. They rely on the clocks and on the options of all servers.
+func (c *Cluster) checkLeaseAssumptions() {
+	c.checkClockDrift()
 	shortest := raft.Never    // the lowest election timeout of any server
 	longest := raft.Micros(0) // the longest lease
 	someWithoutLease := false
@@ -89,26 +89,26 @@ func (c *Cluster) promisesApart() {
 			someWithoutLease = true
 		}
 	}
-	c.goesWithout(GroundOptions, longest > 0 && (someWithoutLease || shortest < longest))
+	c.setGround(GroundOptions, longest > 0 && (someWithoutLease || shortest < longest))
 }
 
-// clocksApart records whether the clocks violate the assumption behind leases: the rates of the fastest and the slowest clock may differ by at most ClockDrift (D §6.4.1).
-func (c *Cluster) clocksApart() {
-	slowest, fastest := c.servers[0].clock.share(), c.servers[0].clock.share()
+// checkClockDrift records whether the clocks violate the assumption behind leases: the rates of the fastest and the slowest clock may differ by at most ClockDrift (D §6.4.1).
+func (c *Cluster) checkClockDrift() {
+	slowest, fastest := c.servers[0].clock.wireRate(), c.servers[0].clock.wireRate()
 	for _, s := range c.servers {
-		slowest = min(slowest, s.clock.share())
-		fastest = max(fastest, s.clock.share())
+		slowest = min(slowest, s.clock.wireRate())
+		fastest = max(fastest, s.clock.wireRate())
 	}
 	apart := false
 	for _, s := range c.servers {
 		settings := s.settings()
 		apart = apart || settings.LeaderLease && slowest < fastest*(1-float64(settings.ClockDrift)/1e6)-1e-6
 	}
-	c.goesWithout(GroundClocks, apart)
+	c.setGround(GroundClocks, apart)
 }
 
-// goesWithout records that an assumption is violated from now on, or no longer.
-func (c *Cluster) goesWithout(what string, violated bool) {
+// setGround records that an assumption is violated from now on, or no longer.
+func (c *Cluster) setGround(what string, violated bool) {
 	var last *Ground
 	for i := range c.grounds {
 		if g := &c.grounds[i]; g.What == what && g.To == nil {
@@ -117,15 +117,15 @@ func (c *Cluster) goesWithout(what string, violated bool) {
 	}
 	switch {
 	case violated && last == nil:
-		c.wentWithout(Ground{What: what, From: c.now})
+		c.addGround(Ground{What: what, From: c.now})
 	case !violated && last != nil:
 		to := c.now
 		last.To = &to
 	}
 }
 
-// violated reports a violation with its possible causes.
-func (c *Cluster) violated(by raft.NodeID, v *Violation) {
+// reportViolation reports a violation with its possible causes.
+func (c *Cluster) reportViolation(by raft.NodeID, v *Violation) {
 	for _, g := range c.grounds {
 		if r, ok := raft.RuleNamed(g.Rule); ok {
 			g.Prevents = r.Prevents(v.Property)

@@ -20,7 +20,7 @@ func groundsAfter(t *testing.T, cfg Config, actions ...Action) string {
 			t.Fatalf("%s: %v", a.Do, err)
 		}
 	}
-	c.violated(raft.None, &Violation{Property: "electionSafety"})
+	c.reportViolation(raft.None, &Violation{Property: "electionSafety"})
 	var text string
 	for _, g := range c.Violations()[0].Grounds {
 		text += g.What + " " + g.Rule + " from " + fmt.Sprint(int64(g.From))

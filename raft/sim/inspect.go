@@ -40,7 +40,7 @@ func (c *Cluster) SettingsOf(id raft.NodeID) Config { return c.server(id).own.ov
 
 // LinkOf returns the properties of a directed link, and whether it is cut.
 func (c *Cluster) LinkOf(from, to raft.NodeID) (values Network, cut bool) {
-	return *c.net.on(Server(from), Server(to)), c.net.cut[from][to]
+	return *c.net.settingsFor(Server(from), Server(to)), c.net.cut[from][to]
 }
 
 // OperationTimeout is how long a client keeps retrying an operation before it gives up. It takes longer if it has
@@ -69,7 +69,7 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 		return with, false
 	}
 	cl := c.clients[n-1]
-	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: cl.persists(c.now)}
+	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: cl.willRetry(c.now)}
 	s, op := c.server(cl.asked), clientOp{cl.id, cl.serial}
 	for _, m := range c.net.flights {
 		switch {
@@ -88,13 +88,13 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 		return with, true
 	}
 	with.GivesUp = cl.op.Invoked + operationTimeout
-	for _, o := range c.queue.coming() {
+	for _, o := range c.queue.pending() {
 		if cl.isNext(o) {
 			with.AsksOn = o.at
 			break
 		}
 	}
-	if cl.persists(with.AsksOn) {
+	if cl.willRetry(with.AsksOn) {
 		with.GivesUp = max(with.GivesUp, with.AsksOn)
 	} else {
 		with.AsksOn, with.GivesUp = raft.Never, with.AsksOn
@@ -105,8 +105,8 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 // NextRequest returns when the next client acts by itself: it starts an operation of the workload, or retries or gives up one for which it
 // waits. It returns Never if none will.
 func (c *Cluster) NextRequest() raft.Micros {
-	for _, o := range c.queue.coming() {
-		if (o.what == clientWaited || o.what == clientTurn) && c.clients[o.who-1].isNext(o) {
+	for _, o := range c.queue.pending() {
+		if (o.kind == clientWaited || o.kind == clientTurn) && c.clients[o.id-1].isNext(o) {
 			return o.at
 		}
 	}
@@ -123,7 +123,7 @@ func (m *ClientMessage) Serial() uint64 { return m.serial }
 
 // DiskBusyUntil returns when the server's pending writes will be complete. If there are none, it is in the past.
 func (c *Cluster) DiskBusyUntil(id raft.NodeID) raft.Micros {
-	return c.server(id).disk.idle(&c.cfg)
+	return c.server(id).disk.idleAt(&c.cfg)
 }
 
 // DiskWriteOf returns the duration of a write that the server begins now.

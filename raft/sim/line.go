@@ -28,18 +28,18 @@ type WaitingState struct {
 	Level  string `json:"level,omitempty"`
 }
 
-// wait puts an operation at the end of the line.
-func (c *Cluster) wait(r clientRequest, to raft.NodeID, pinned bool) {
+// enqueueOperation puts an operation at the end of the line.
+func (c *Cluster) enqueueOperation(r clientRequest, to raft.NodeID, pinned bool) {
 	c.ops.count++
 	c.line = append(c.line, waitingOperation{c.ops.count, r, to, pinned})
 	e := c.newFullEvent(Waiting)
 	e.Operation = &Operation{ID: c.ops.count, Op: r.Op.String(), Key: r.Key, Value: r.Value, Expect: r.Expect, Level: r.Level}
-	c.tell()
+	c.publish()
 }
 
-// serveLine starts waiting operations as long as a client is idle. It must be called whenever a client may have become idle, so
+// startWaitingOperations starts waiting operations as long as a client is idle. It must be called whenever a client may have become idle, so
 // that nothing waits longer than it has to.
-func (c *Cluster) serveLine() {
+func (c *Cluster) startWaitingOperations() {
 	for len(c.line) > 0 {
 		cl := c.idleClient()
 		if cl == nil {

@@ -17,8 +17,8 @@ type Link struct {
 	Reorder   *float64     `json:"reorder,omitempty"`
 }
 
-// follows reports whether the link has no values of its own.
-func (l *Link) follows() bool { return *l == Link{From: l.From, To: l.To} }
+// usesDefaults reports whether the link has no values of its own.
+func (l *Link) usesDefaults() bool { return *l == Link{From: l.From, To: l.To} }
 
 // over returns the network's values overridden by the link's own.
 func (l *Link) over(n Network) Network {
@@ -40,8 +40,8 @@ func (n *network) findLink(from, to raft.NodeID) (int, bool) {
 	})
 }
 
-// on returns the values for a message, valid until the next call. Messages of clients use the network's values.
-func (n *network) on(from, to Party) *Network {
+// settingsFor returns the values for a message, valid until the next call. Messages of clients use the network's values.
+func (n *network) settingsFor(from, to Party) *Network {
 	if len(n.links) == 0 || from.isClient() || to.isClient() {
 		return &n.Network
 	}
@@ -58,7 +58,7 @@ func (n *network) setLink(l Link) {
 	switch {
 	case !ok:
 		n.links = slices.Insert(n.links, i, l)
-	case l.follows():
+	case l.usesDefaults():
 		n.links = slices.Delete(n.links, i, i+1)
 	default:
 		n.links[i] = l
@@ -70,18 +70,18 @@ func (c *Cluster) doLink(a *Action) error {
 	if a.From == raft.None || a.To == raft.None {
 		return bad("halfLink", `network: specify both "from" and "to" to change one link, or neither to change all links`)
 	}
-	if err := c.linkOf(a); err != nil {
+	if err := c.checkLink(a); err != nil {
 		return err
 	}
 	asked := Link{a.From, a.To, a.Latency, a.Jitter, a.Loss, a.Duplicate, a.Reorder}
 	changed, reason := Link{From: a.From, To: a.To}, "followed"
 	i, own := c.net.findLink(a.From, a.To)
 	switch {
-	case !asked.follows():
+	case !asked.usesDefaults():
 		if own {
 			changed = c.net.links[i]
 		}
-		changed.take(&asked)
+		changed.merge(&asked)
 		reason = "link"
 	case !own:
 		return impossible("noOwnValues", a.From, a.To)
@@ -97,17 +97,17 @@ func (c *Cluster) doLink(a *Action) error {
 	return nil
 }
 
-// take overwrites the values that are set in other.
-func (l *Link) take(other *Link) {
-	keep(&l.Latency, other.Latency)
-	keep(&l.Jitter, other.Jitter)
-	keep(&l.Loss, other.Loss)
-	keep(&l.Duplicate, other.Duplicate)
-	keep(&l.Reorder, other.Reorder)
+// merge overwrites the values that are set in other.
+func (l *Link) merge(other *Link) {
+	copyIfSet(&l.Latency, other.Latency)
+	copyIfSet(&l.Jitter, other.Jitter)
+	copyIfSet(&l.Loss, other.Loss)
+	copyIfSet(&l.Duplicate, other.Duplicate)
+	copyIfSet(&l.Reorder, other.Reorder)
 }
 
-// keep copies a value unless it is nil, so that it is not shared.
-func keep[T any](field **T, value *T) {
+// copyIfSet copies a value unless it is nil, so that it is not shared.
+func copyIfSet[T any](field **T, value *T) {
 	if value != nil {
 		own := *value
 		*field = &own

@@ -10,14 +10,14 @@ import (
 // logWriter writes the logs of several servers as JSON. Since they are nearly equal, it remembers the last log and the positions
 // of its entries in the text, and copies what the next one has in common with it.
 type logWriter struct {
-	entry  func([]byte, *raft.Entry) ([]byte, error) // appends one entry
-	log    []raft.Entry
-	starts []int
-	room   []int // memory for the next starts
+	entry       func([]byte, *raft.Entry) ([]byte, error) // appends one entry
+	log         []raft.Entry
+	starts      []int
+	spareStarts []int // memory for the next starts
 }
 
 func (w *logWriter) append(b []byte, log []raft.Entry) ([]byte, error) {
-	starts := slices.Grow(w.room[:0], len(log)+1)[:len(log)+1]
+	starts := slices.Grow(w.spareStarts[:0], len(log)+1)[:len(log)+1]
 	b = append(b, '[')
 	for i := 0; i < len(log); {
 		starts[i] = len(b)
@@ -41,7 +41,7 @@ func (w *logWriter) append(b []byte, log []raft.Entry) ([]byte, error) {
 	}
 	starts[len(log)] = len(b)
 	w.log = log
-	w.starts, w.room = starts, w.starts
+	w.starts, w.spareStarts = starts, w.starts
 	if len(log) > 0 {
 		b[len(b)-1] = ']' // replace the comma
 		return b, nil

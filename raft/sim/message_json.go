@@ -5,8 +5,8 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// passage refers to a message that an earlier event has described.
-func (o *object) passage(m *Message) {
+// messageRef refers to a message that an earlier event has described.
+func (o *object) messageRef(m *Message) {
 	o.uint("message", m.ID)
 	o.text("type", m.Type.String())
 	o.party("from", m.From)
@@ -86,21 +86,21 @@ func (o *object) messageFields(m *Message) {
 		}
 		o.text("key", m.Client.Key)
 		o.text("value", m.Client.Value)
-		o.someText("expect", m.Client.Expect)
-		o.someText("level", m.Client.Level)
+		o.optionalText("expect", m.Client.Expect)
+		o.optionalText("level", m.Client.Level)
 	case ClientReply:
 		o.party("client", Client(m.Client.client))
 		o.uint("serial", m.Client.serial)
 		o.text("outcome", m.Client.Outcome)
 		if m.Client.Outcome != OutcomeNotLeader {
 			o.text("result", m.Client.Result)
-			o.some("index", uint64(m.Client.Index))
+			o.optionalUint("index", uint64(m.Client.Index))
 		}
-		o.someNode("leader", m.Client.Leader)
+		o.optionalNode("leader", m.Client.Leader)
 	}
 }
 
-func (o *object) fate(m *Message) {
+func (o *object) endTime(m *Message) {
 	switch {
 	case m.Ends == raft.Never: // manual mode: the user picks it
 	case m.Dies == "":

@@ -13,7 +13,7 @@ type network struct {
 	link    Network                              // reused for the result of settingsFor
 	cut     [MaxServers + 1][MaxServers + 1]bool // [from][to]
 	flights []*Message                           // by id
-	landed  *Message                             // the last one removed from flights; lent to its receiver
+	removed *Message                             // the last one removed from flights; lent to its receiver
 	spare   []*Message                           // earlier ones, for reuse
 	lastID  uint64
 	backlog int // the payload of the flights
@@ -34,8 +34,8 @@ const (
 	lostFull    = "full"
 )
 
-// blank returns a message to fill in and send. Set Raft or, for messages of clients, Client as a whole; the other one is empty.
-func (n *network) blank(t MessageType, from, to Party) *Message {
+// newMessage returns a message to fill in and send. Set Raft or, for messages of clients, Client as a whole; the other one is empty.
+func (n *network) newMessage(t MessageType, from, to Party) *Message {
 	last := len(n.spare) - 1
 	if last < 0 {
 		return &Message{Type: t, From: from, To: to}
@@ -53,7 +53,7 @@ func (n *network) blank(t MessageType, from, to Party) *Message {
 
 // send sends a message and decides its fate. The network then owns the message.
 func (c *Cluster) send(m *Message) {
-	on := c.net.on(m.From, m.To)
+	on := c.net.settingsFor(m.From, m.To)
 	c.launch(m, on)
 	e := c.newEvent(Sent)
 	e.Message = m
@@ -62,19 +62,19 @@ func (c *Cluster) send(m *Message) {
 	if m.Paxos != nil {
 		e.PaxosRule = m.Paxos.Why
 	}
-	c.tell()
+	c.publish()
 	if on.Duplicate > 0 && m.Dies == "" && c.random.Happens(on.Duplicate) {
-		c.double(m)
+		c.duplicate(m)
 	}
 }
 
-// double duplicates a message in flight.
-func (c *Cluster) double(m *Message) {
-	twin := c.net.blank(m.Type, m.From, m.To)
+// duplicate duplicates a message in flight.
+func (c *Cluster) duplicate(m *Message) {
+	twin := c.net.newMessage(m.Type, m.From, m.To)
 	twin.Raft = m.Raft
 	twin.Paxos = m.Paxos
 	twin.Client = m.Client
-	c.launch(twin, c.net.on(m.From, m.To))
+	c.launch(twin, c.net.settingsFor(m.From, m.To))
 	c.emit(Event{Kind: Duplicated, Message: m, Copy: twin})
 }
 
@@ -85,7 +85,7 @@ func (c *Cluster) launch(m *Message, on *Network) {
 	m.ID = n.lastID
 	m.Sent = c.now
 	m.Dies = ""
-	travel := c.travel(on)
+	travel := c.randomLatency(on)
 	switch {
 	case !m.Type.isClient() && n.cut[m.From][m.To]:
 		m.Dies = lostCut
@@ -100,9 +100,9 @@ func (c *Cluster) launch(m *Message, on *Network) {
 	n.backlog += m.payload()
 }
 
-// travel returns a random flight time. For a reordered message it is longer than a heartbeat interval, so that on a link with
+// randomLatency returns a random flight time. For a reordered message it is longer than a heartbeat interval, so that on a link with
 // heartbeats the next one overtakes it.
-func (c *Cluster) travel(on *Network) raft.Micros {
+func (c *Cluster) randomLatency(on *Network) raft.Micros {
 	travel := raft.Micros(c.random.Between(int64(on.Latency), int64(on.Latency+on.Jitter)))
 	if on.Reorder > 0 && c.random.Happens(on.Reorder) {
 		travel += on.Jitter + raft.Micros(c.random.Between(int64(c.cfg.Heartbeat), 2*int64(c.cfg.Heartbeat)))
@@ -117,7 +117,7 @@ func (c *Cluster) schedule(m *Message, in raft.Micros) {
 		return
 	}
 	m.Ends = c.now + in
-	c.queue.push(occurrence{at: m.Ends, what: messageEnds, who: m.ID})
+	c.queue.push(occurrence{at: m.Ends, kind: messageEnds, id: m.ID})
 }
 
 // messageEnds delivers or loses a message. It ignores messages that were already lost, delivered or delayed.
@@ -126,7 +126,7 @@ func (c *Cluster) messageEnds(id uint64) {
 	if !ok || c.net.flights[i].Ends != c.now {
 		return
 	}
-	if m := c.net.land(i); m.Dies != "" {
+	if m := c.net.remove(i); m.Dies != "" {
 		c.lose(m, m.Dies)
 	} else {
 		c.arrive(m)
@@ -146,14 +146,14 @@ func (c *Cluster) arrive(m *Message) {
 	case s.frozen():
 		s.queueUp(m)
 	default:
-		s.take(m)
+		s.receive(m)
 	}
 }
 
 func (c *Cluster) lose(m *Message, why string) {
 	e := c.newEvent(Lost)
 	e.Message, e.Reason = m, why
-	c.tell()
+	c.publish()
 }
 
 func (n *network) find(id uint64) (int, bool) {
@@ -165,20 +165,20 @@ func (n *network) find(id uint64) (int, bool) {
 	return 0, false
 }
 
-// land removes a message from the network. The message remains valid until the next call.
-func (n *network) land(i int) *Message {
-	if n.landed != nil && len(n.spare) < maxSpare {
-		n.spare = append(n.spare, n.landed)
+// remove removes a message from the network. The message remains valid until the next call.
+func (n *network) remove(i int) *Message {
+	if n.removed != nil && len(n.spare) < maxSpare {
+		n.spare = append(n.spare, n.removed)
 	}
 	flights, last := n.flights, len(n.flights)-1
-	n.landed = flights[i]
-	n.backlog -= n.landed.payload()
+	n.removed = flights[i]
+	n.backlog -= n.removed.payload()
 	for ; i < last; i++ { // only a few elements, for which slices.Delete is slower
 		flights[i] = flights[i+1]
 	}
 	flights[last] = nil
 	n.flights = flights[:last]
-	return n.landed
+	return n.removed
 }
 
 // setCut cuts or heals one direction of a link. Cutting it loses the messages in flight there.
@@ -216,7 +216,7 @@ func (c *Cluster) cuts() [][2]raft.NodeID {
 
 func (n *network) clone() network {
 	c := *n
-	c.landed, c.spare = nil, nil
+	c.removed, c.spare = nil, nil
 	c.links = slices.Clone(n.links)
 	copies := make([]Message, len(n.flights))
 	c.flights = make([]*Message, len(n.flights))

@@ -24,8 +24,8 @@ func (o *object) uint(name string, v uint64) {
 	o.b = strconv.AppendUint(o.b, v, 10)
 }
 
-// some writes a number unless it is 0.
-func (o *object) some(name string, v uint64) {
+// optionalUint writes a number unless it is 0.
+func (o *object) optionalUint(name string, v uint64) {
 	if v != 0 {
 		o.uint(name, v)
 	}
@@ -56,8 +56,8 @@ func (o *object) text(name, v string) {
 	o.b = appendString(o.b, v)
 }
 
-// someText writes a text unless it is empty.
-func (o *object) someText(name, v string) {
+// optionalText writes a text unless it is empty.
+func (o *object) optionalText(name, v string) {
 	if v != "" {
 		o.text(name, v)
 	}
@@ -77,7 +77,7 @@ func (o *object) party(name string, p Party) {
 	}
 }
 
-func (o *object) someNode(name string, id raft.NodeID) {
+func (o *object) optionalNode(name string, id raft.NodeID) {
 	if id != raft.None {
 		o.node(name, id)
 	}
@@ -88,8 +88,8 @@ func (o *object) nodes(name string, ids []raft.NodeID) {
 	o.b = appendNodes(o.b, ids)
 }
 
-// someNodes writes a list unless it is empty.
-func (o *object) someNodes(name string, ids []raft.NodeID) {
+// optionalNodes writes a list unless it is empty.
+func (o *object) optionalNodes(name string, ids []raft.NodeID) {
 	if len(ids) > 0 {
 		o.nodes(name, ids)
 	}

@@ -52,21 +52,21 @@ func (o *OwnOptions) over(cfg Config) Config {
 	return cfg
 }
 
-// take overwrites the options that are set in other.
-func (o *OwnOptions) take(other *OwnOptions) {
-	keep(&o.ElectionTimeout, other.ElectionTimeout)
-	keep(&o.Heartbeat, other.Heartbeat)
-	keep(&o.PreVote, other.PreVote)
-	keep(&o.CheckQuorum, other.CheckQuorum)
-	keep(&o.LeaderLease, other.LeaderLease)
-	keep(&o.ClockDrift, other.ClockDrift)
-	keep(&o.EmptyHeartbeats, other.EmptyHeartbeats)
-	keep(&o.ManualLeave, other.ManualLeave)
-	keep(&o.SnapshotEvery, other.SnapshotEvery)
-	keep(&o.SnapshotChunk, other.SnapshotChunk)
-	keep(&o.MaxBatch, other.MaxBatch)
-	keep(&o.MaxInFlight, other.MaxInFlight)
-	keep(&o.WaitForDisk, other.WaitForDisk)
+// merge overwrites the options that are set in other.
+func (o *OwnOptions) merge(other *OwnOptions) {
+	copyIfSet(&o.ElectionTimeout, other.ElectionTimeout)
+	copyIfSet(&o.Heartbeat, other.Heartbeat)
+	copyIfSet(&o.PreVote, other.PreVote)
+	copyIfSet(&o.CheckQuorum, other.CheckQuorum)
+	copyIfSet(&o.LeaderLease, other.LeaderLease)
+	copyIfSet(&o.ClockDrift, other.ClockDrift)
+	copyIfSet(&o.EmptyHeartbeats, other.EmptyHeartbeats)
+	copyIfSet(&o.ManualLeave, other.ManualLeave)
+	copyIfSet(&o.SnapshotEvery, other.SnapshotEvery)
+	copyIfSet(&o.SnapshotChunk, other.SnapshotChunk)
+	copyIfSet(&o.MaxBatch, other.MaxBatch)
+	copyIfSet(&o.MaxInFlight, other.MaxInFlight)
+	copyIfSet(&o.WaitForDisk, other.WaitForDisk)
 }
 
 // appendDigest adds the options if there are any, so that runs without them keep their hashes.
@@ -89,7 +89,7 @@ func (c *Cluster) configureOne(a *Action) error {
 	switch {
 	case !asked.IsZero():
 		changed = s.own
-		changed.take(&asked)
+		changed.merge(&asked)
 		reason = "own"
 	case s.own.IsZero():
 		return impossible("noOwnOptions", s.id)
@@ -98,7 +98,7 @@ func (c *Cluster) configureOne(a *Action) error {
 		return wrongOptions(err)
 	}
 	s.own = changed
-	c.promisesApart()
+	c.checkLeaseAssumptions()
 	c.emit(Event{Kind: ServerOptions, Server: s.id, Reason: reason, Own: &changed})
 	return s.reconfigure()
 }

@@ -12,7 +12,7 @@ func (o *object) paxosFact(k Kind, f *paxos.Fact) {
 		o.node("for", f.Peer)
 		o.uint("ballot", uint64(f.Ballot))
 		o.bool("granted", f.OK)
-		o.some("promised", uint64(f.Own)) // before
+		o.optionalUint("promised", uint64(f.Own)) // before
 	case Proposed:
 		o.uint("index", uint64(f.Slot))
 		o.uint("ballot", uint64(f.Ballot))
@@ -46,7 +46,7 @@ func (o *object) paxosMessage(m *paxos.Message) {
 	switch m.Kind {
 	case paxos.Promise, paxos.Accepted:
 		o.bool("granted", m.OK)
-		o.some("promised", uint64(m.Promised))
+		o.optionalUint("promised", uint64(m.Promised))
 	}
 	o.uint("index", uint64(m.Slot))
 	if m.Kind == paxos.Promise || m.Kind == paxos.Accept || m.Kind == paxos.Chosen {

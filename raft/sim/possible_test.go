@@ -65,7 +65,7 @@ func handingOver(t *testing.T) []*Cluster {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s := c.leading(); s == nil || s.raft().Status().Transfer == raft.None {
+		if s := c.currentLeader(); s == nil || s.raft().Status().Transfer == raft.None {
 			t.Fatalf("nobody hands over at the end of %s", run)
 		}
 		all = append(all, c)

@@ -9,17 +9,17 @@ import (
 
 // occurrence is something that will happen: a message arrives, a write completes, a client's timeout expires.
 type occurrence struct {
-	at   raft.Micros
-	what what
-	who  uint64 // a message, server or client
-	life uint64 // of a server: events scheduled before a crash are void; of a client: the id of its wait or turn
-	seq  raft.Seq
+	at         raft.Micros
+	kind       occurrenceKind
+	id         uint64 // a message, server or client
+	generation uint64 // of a server: events scheduled before a crash are void; of a client: the id of its wait or turn
+	seq        raft.Seq
 }
 
-type what uint8
+type occurrenceKind uint8
 
 const (
-	messageEnds what = iota // it arrives or is lost
+	messageEnds occurrenceKind = iota // it arrives or is lost
 	writeEnds
 	clientWaited
 	clientTurn
@@ -57,7 +57,7 @@ func (q *queue) push(o occurrence) {
 // pushFar inserts an occurrence that has many after it, such as the writes of a disk that hangs. It moves those before it instead,
 // if they are fewer and there is room.
 func (q *queue) pushFar(o occurrence) {
-	coming := q.coming()
+	coming := q.pending()
 	before := sort.Search(len(coming), func(i int) bool { return o.at < coming[i].at })
 	moved := len(coming) - before
 	if q.next > 0 && before < moved {
@@ -73,7 +73,7 @@ func (q *queue) pushFar(o occurrence) {
 // makeRoom ensures space for one more element. It reuses the space of elements that are done, if there are many.
 func (q *queue) makeRoom() {
 	if q.next > len(q.list)/2 {
-		q.list, q.next = append(q.list[:0], q.coming()...), 0
+		q.list, q.next = append(q.list[:0], q.pending()...), 0
 	} else {
 		q.list = slices.Grow(q.list, 1)
 	}
@@ -87,12 +87,12 @@ func (q *queue) pop() *occurrence {
 
 // remove deletes the pending occurrences that match.
 func (q *queue) remove(match func(occurrence) bool) {
-	q.steps += uint64(len(q.coming()) / 32)
-	q.list = q.list[:q.next+len(slices.DeleteFunc(q.coming(), match))]
+	q.steps += uint64(len(q.pending()) / 32)
+	q.list = q.list[:q.next+len(slices.DeleteFunc(q.pending(), match))]
 }
 
-// coming returns the pending occurrences in order.
-func (q *queue) coming() []occurrence { return q.list[q.next:] }
+// pending returns the pending occurrences in order.
+func (q *queue) pending() []occurrence { return q.list[q.next:] }
 
 // at returns the time of the earliest occurrence; raft.Never if there is none.
 func (q *queue) at() raft.Micros {
@@ -102,7 +102,7 @@ func (q *queue) at() raft.Micros {
 	return q.list[q.next].at
 }
 
-func (q *queue) clone() queue { return queue{list: slices.Clone(q.coming())} }
+func (q *queue) clone() queue { return queue{list: slices.Clone(q.pending())} }
 
 // QueueSteps counts the scheduling work that no event shows: keeping a long queue in order, and passing over the turns of busy
 // clients. A step takes about 100 ns. Only the difference between two calls on the same cluster is meaningful.

@@ -18,7 +18,7 @@ func TestQueueOrder(t *testing.T) {
 		now := raft.Micros(0)
 		for who := range uint64(500) {
 			if len(naive) == 0 || chance.Happens([]float64{0.52, 0.85}[seed%2]) { // a long queue inserts in other ways
-				o := occurrence{at: now + raft.Micros(chance.Between(0, 20)), who: who}
+				o := occurrence{at: now + raft.Micros(chance.Between(0, 20)), id: who}
 				q.push(o)
 				naive = append(naive, o)
 				slices.SortStableFunc(naive, func(a, b occurrence) int { return cmp.Compare(a.at, b.at) })
@@ -32,8 +32,8 @@ func TestQueueOrder(t *testing.T) {
 			if who%100 == 0 {
 				q = q.clone()
 			}
-			if !slices.Equal(q.coming(), naive) {
-				t.Fatalf("seed %d: %+v is to come, want %+v", seed, q.coming(), naive)
+			if !slices.Equal(q.pending(), naive) {
+				t.Fatalf("seed %d: %+v is to come, want %+v", seed, q.pending(), naive)
 			}
 		}
 		if len(naive) == 0 != (q.at() == raft.Never) {

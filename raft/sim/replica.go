@@ -25,8 +25,8 @@ type replica interface {
 	boot(seed uint64) error
 	// receive handles a message from another server.
 	receive(m *Message)
-	// carryOut does what the algorithm asks for: save, send, apply.
-	carryOut()
+	// handleReady does what the algorithm asks for: save, send, apply.
+	handleReady()
 	// propose starts a client's command, read a client's read. They return false if this server can't do that now.
 	propose(m *ClientMessage) (waitingClient, bool)
 	read(m *ClientMessage) (waitingClient, bool)
@@ -43,7 +43,7 @@ type replica interface {
 	// log returns the log in memory, if the disk may share it.
 	log() []raft.Entry
 	// copyTo copies the replica into m, which the caller may reuse.
-	copyTo(m *machine, to *server) replica
+	copyTo(m *serverBuffer, to *server) replica
 }
 
 // newReplica returns the replica of a server that has not started.

@@ -16,12 +16,12 @@ type paxosReplica struct {
 }
 
 func (p *paxosReplica) boot(seed uint64) (err error) {
-	p.Node, err = p.found(seed, p)
+	p.Node, err = p.newNode(seed, p)
 	return err
 }
 
-// found creates a node from the contents of the disk.
-func (p *paxosReplica) found(seed uint64, tracer paxos.Tracer) (*paxos.Node, error) {
+// newNode creates a node from the contents of the disk.
+func (p *paxosReplica) newNode(seed uint64, tracer paxos.Tracer) (*paxos.Node, error) {
 	disk := paxos.Disk{Promised: paxos.Ballot(p.s.disk.hard.CurrentTerm)}
 	for i := range p.s.disk.entries {
 		disk.Accepted = append(disk.Accepted, slotOf(&p.s.disk.entries[i]))
@@ -47,12 +47,12 @@ func (p *paxosReplica) configure() error { return p.Configure(p.s.now(), p.optio
 func (p *paxosReplica) receive(m *Message) {
 	if err := p.Step(p.s.now(), m.Paxos); err != nil {
 		v := Violation{Property: "possibleMessages", Servers: []raft.NodeID{m.Paxos.From, m.Paxos.To}, Term: raft.Term(m.Paxos.Ballot), Index: raft.Index(m.Paxos.Slot)}
-		p.s.c.violated(p.s.id, v.Contradicts("impossibleMessage", "server", p.s.id, "peer", m.Paxos.From, "error", err.Error()))
+		p.s.c.reportViolation(p.s.id, v.Contradicts("impossibleMessage", "server", p.s.id, "peer", m.Paxos.From, "error", err.Error()))
 	}
-	p.carryOut()
+	p.handleReady()
 }
 
-func (p *paxosReplica) carryOut() {
+func (p *paxosReplica) handleReady() {
 	s := p.s
 	if s.waitsForDisk() {
 		s.c.wakeAt(s, raft.Never)
@@ -68,7 +68,7 @@ func (p *paxosReplica) carryOut() {
 	}
 	for i := range rd.Messages {
 		out := &rd.Messages[i]
-		m := s.c.net.blank(firstPaxos+MessageType(out.Kind), Server(out.From), Server(out.To))
+		m := s.c.net.newMessage(firstPaxos+MessageType(out.Kind), Server(out.From), Server(out.To))
 		m.Paxos = out
 		s.c.send(m)
 	}
@@ -77,7 +77,7 @@ func (p *paxosReplica) carryOut() {
 		s.apply(&e)
 	}
 	if len(s.waiting) > 0 && p.Role() != paxos.Leader {
-		s.dismiss()
+		s.failPendingCommands()
 	}
 }
 
@@ -118,7 +118,7 @@ func (p *paxosReplica) statusOf(n *paxos.Node) raft.Status {
 }
 
 func (p *paxosReplica) ifBooted() (raft.Status, bool) {
-	node, err := p.found(0, nil)
+	node, err := p.newNode(0, nil)
 	if err != nil {
 		return raft.Status{}, false
 	}
@@ -130,7 +130,7 @@ func (p *paxosReplica) lastIndex() raft.Index { return raft.Index(p.LastSlot()) 
 // log returns nil: the disk has entries of its own.
 func (p *paxosReplica) log() []raft.Entry { return nil }
 
-func (p *paxosReplica) copyTo(_ *machine, to *server) replica {
+func (p *paxosReplica) copyTo(_ *serverBuffer, to *server) replica {
 	c := &paxosReplica{s: to, known: p.known}
 	if p.Node != nil {
 		c.Node = p.Clone(c)
@@ -163,12 +163,12 @@ func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 	case Promised, Proposed, Accepted, Chosen:
 		e.Paxos = f
 	default:
-		e.Fact = s.timed(commonFact(f))
+		e.Fact = s.toClusterTime(commonFact(f))
 	}
 	if e.Kind == RoleChanged {
 		s.noteRole(e.Fact.Role, e.Fact.Term)
 	}
-	s.c.tell()
+	s.c.publish()
 	if upto := raft.Index(f.Upto); f.Kind == paxos.FactChosen && upto > p.known {
 		p.known = upto
 		e := s.c.newFullEvent(Committed)
@@ -176,7 +176,7 @@ func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 		e.PaxosRule = f.Rule
 		e.Reason = "chosen"
 		e.Fact = &raft.Fact{Kind: raft.FactCommit, Index: upto, Term: raft.Term(f.Ballot), Reason: raft.ReasonLearned}
-		s.c.tell()
+		s.c.publish()
 	}
 }
 

@@ -13,7 +13,7 @@ type raftReplica struct {
 }
 
 func (r *raftReplica) boot(seed uint64) error {
-	node, err := r.found(seed, r)
+	node, err := r.newNode(seed, r)
 	if err != nil {
 		return fmt.Errorf("sim: start %v: %w", r.s.id, err)
 	}
@@ -28,7 +28,7 @@ func (r *raftReplica) lastIndex() raft.Index        { return r.LastIndex() }
 func (r *raftReplica) log() []raft.Entry            { return r.Log() }
 
 func (r *raftReplica) ifBooted() (raft.Status, bool) {
-	node, err := r.found(0, nil)
+	node, err := r.newNode(0, nil)
 	if err != nil {
 		return raft.Status{}, false
 	}
@@ -56,7 +56,7 @@ func (r *raftReplica) configure() error {
 	return r.Configure(r.s.now(), settings.options())
 }
 
-func (r *raftReplica) copyTo(m *machine, to *server) replica {
+func (r *raftReplica) copyTo(m *serverBuffer, to *server) replica {
 	m.raft = raftReplica{s: to}
 	if r.Node != nil {
 		r.CloneTo(&m.node, &m.raft)
@@ -66,8 +66,8 @@ func (r *raftReplica) copyTo(m *machine, to *server) replica {
 	return &m.raft
 }
 
-// found creates a node from the contents of the disk.
-func (r *raftReplica) found(seed uint64, tracer raft.Tracer) (*raft.Node, error) {
+// newNode creates a node from the contents of the disk.
+func (r *raftReplica) newNode(seed uint64, tracer raft.Tracer) (*raft.Node, error) {
 	s := r.s
 	var first raft.Conf
 	if !s.joins {
@@ -75,24 +75,24 @@ func (r *raftReplica) found(seed uint64, tracer raft.Tracer) (*raft.Node, error)
 	}
 	settings := s.settings()
 	cfg := raft.Config{ID: s.id, Bootstrap: first, Seed: seed, Options: settings.options(), Tracer: tracer}
-	return raft.New(cfg, s.disk.found(), s.now())
+	return raft.New(cfg, s.disk.contents(), s.now())
 }
 
 // receive passes a message from another server to the node. An invalid message would be a bug in the simulation.
 func (r *raftReplica) receive(message *Message) {
-	s, m := r.s, r.heeded(&message.Raft)
+	s, m := r.s, r.filterByBug(&message.Raft)
 	if m == nil {
 		return
 	}
 	if err := r.Step(s.now(), m); err != nil {
 		v := Violation{Property: "possibleMessages", Servers: []raft.NodeID{m.From, m.To}, Term: m.Term, Index: m.Index}
-		s.c.violated(s.id, v.Contradicts("impossibleMessage", "server", s.id, "peer", m.From, "error", err.Error()))
+		s.c.reportViolation(s.id, v.Contradicts("impossibleMessage", "server", s.id, "peer", m.From, "error", err.Error()))
 	}
-	r.carryOut()
+	r.handleReady()
 }
 
-// carryOut performs what the node requests: save, send, apply.
-func (r *raftReplica) carryOut() {
+// handleReady performs what the node requests: save, send, apply.
+func (r *raftReplica) handleReady() {
 	s := r.s
 	if s.waitsForDisk() {
 		s.c.wakeAt(s, raft.Never)
@@ -108,7 +108,7 @@ func (r *raftReplica) carryOut() {
 	}
 	for i := range rd.Messages {
 		out := &rd.Messages[i]
-		m := s.c.net.blank(messageType(out.Kind), Server(out.From), Server(out.To))
+		m := s.c.net.newMessage(messageType(out.Kind), Server(out.From), Server(out.To))
 		m.Raft = *out
 		s.c.send(m)
 	}
@@ -122,7 +122,7 @@ func (r *raftReplica) carryOut() {
 		s.readDone(read)
 	}
 	if len(s.waiting) > 0 && r.Role() != raft.Leader && s.c.cfg.Bug != BugReplyByIndex {
-		s.dismiss()
+		s.failPendingCommands()
 	}
 	every := raft.Index(s.c.cfg.SnapshotEvery)
 	if own := s.own.SnapshotEvery; own != nil {
@@ -139,7 +139,7 @@ func (r *raftReplica) install(snapshot *raft.Snapshot) {
 	s.applied = snapshot.Index
 	if err := s.machine.Restore(snapshot.Data); err != nil {
 		v := Violation{Property: "wholeSnapshots", Servers: []raft.NodeID{s.id}, Index: snapshot.Index, Term: snapshot.Term}
-		s.c.violated(s.id, v.Contradicts("snapshotBroken", "server", s.id, "index", snapshot.Index, "error", err.Error()))
+		s.c.reportViolation(s.id, v.Contradicts("snapshotBroken", "server", s.id, "index", snapshot.Index, "error", err.Error()))
 	}
 	s.c.emit(Event{Kind: Loaded, Server: s.id, Snapshot: snapshot, Machine: s.machine.Values()})
 }
@@ -149,7 +149,7 @@ func (r *raftReplica) snapshot() error {
 	if _, err := r.Compact(r.s.now(), r.s.applied, r.s.machine.Snapshot()); err != nil {
 		return err
 	}
-	r.carryOut()
+	r.handleReady()
 	return nil
 }
 
@@ -182,7 +182,7 @@ func (r *raftReplica) Trace(f *raft.Fact) {
 	e.Reason = f.Reason.String()
 	e.Fact = f
 	if f.Kind == raft.FactTimerSet || f.Kind == raft.FactTimerFired {
-		e.Fact = s.timed(f)
+		e.Fact = s.toClusterTime(f)
 	}
-	s.c.tell()
+	s.c.publish()
 }

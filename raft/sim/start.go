@@ -58,11 +58,11 @@ func (c *Cluster) Durable() Config {
 	cfg := c.cfg
 	cfg.Network = c.net.Network
 	cfg.Start = &Start{Cuts: c.cuts(), Links: slices.Clone(c.net.links), Manual: c.manual, Contact: c.contact}
-	if load := c.load; load.Clients > 0 {
+	if load := c.workload; load.Clients > 0 {
 		cfg.Start.Workload = &load
 	}
 	for _, s := range c.servers {
-		found := s.disk.found()
+		found := s.disk.contents()
 		server := ServerStart{HardState: found.HardState, Log: found.Entries, Options: s.own, Crashed: !s.up(), Joined: s.joins && s.id <= raft.NodeID(cfg.Servers), Former: s.former}
 		if found.Snapshot != nil {
 			server.Snapshot = c.snapshotStart(found.Snapshot)
@@ -71,7 +71,7 @@ func (c *Cluster) Durable() Config {
 			server.Write = &write
 		}
 		if s.clock.rate != trueRate {
-			server.Rate = s.clock.share()
+			server.Rate = s.clock.wireRate()
 		}
 		cfg.Start.Servers = append(cfg.Start.Servers, server)
 	}
@@ -103,14 +103,14 @@ func (c *Cluster) begin(from *Start) {
 		c.servers[i].former = s.Former
 		c.servers[i].joins = c.servers[i].joins || s.Joined
 		if rate, ok := rateOf(s.Rate); ok {
-			c.servers[i].clock.run(c.now, rate)
+			c.servers[i].clock.setRate(c.now, rate)
 		}
 	}
 	for _, link := range from.Cuts {
 		c.net.cut[link[0]][link[1]] = true
 	}
 	for _, link := range from.Links {
-		if !link.follows() {
+		if !link.usesDefaults() {
 			c.net.setLink(link)
 		}
 	}

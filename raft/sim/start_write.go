@@ -69,10 +69,10 @@ func startEntry(b []byte, e *raft.Entry) ([]byte, error) {
 	o.key("data")
 	inner := object{append(o.b, '{')}
 	inner.text("client", session.Client.String())
-	inner.some("session", session.Session)
+	inner.optionalUint("session", session.Session)
 	inner.uint("serial", command.Serial)
-	inner.someText("key", command.Key)
-	inner.someText("value", command.Value)
-	inner.someText("expect", command.Expect)
+	inner.optionalText("key", command.Key)
+	inner.optionalText("value", command.Value)
+	inner.optionalText("expect", command.Expect)
 	return append(inner.b, '}', '}'), nil
 }

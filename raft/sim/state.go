@@ -138,7 +138,7 @@ func (f FlightState) MarshalJSON() ([]byte, error) {
 	o.b = []byte{'{'}
 	o.messageFields(&f.message)
 	o.int("sent", int64(f.message.Sent))
-	o.fate(&f.message)
+	o.endTime(&f.message)
 	return append(o.b, '}'), nil
 }
 
@@ -158,7 +158,7 @@ func (c *Cluster) StateWithoutHash() State {
 		Operations: append([]Operation{}, c.ops.recent...), Waiting: c.Waiting(), Violations: append([]json.RawMessage{}, c.violationEvents...),
 	}
 	slices.Sort(s.Broken)
-	if w := c.load; w.Clients > 0 {
+	if w := c.workload; w.Clients > 0 {
 		s.Workload = &w
 	}
 	for _, server := range c.servers {
@@ -177,7 +177,7 @@ func (s *server) state() ServerState {
 		Snapshot: snapshotState(s.disk.snapshot), Log: logState(s.disk.entries),
 		Votes: []raft.NodeID{}, Peers: map[raft.NodeID]PeerState{}, Timers: s.timers(),
 		Disk:    DiskState{s.disk.hard.CurrentTerm, s.disk.hard.VotedFor, s.disk.lastIndex(), s.disk.write},
-		Rate:    s.clock.share(),
+		Rate:    s.clock.wireRate(),
 		Former:  s.former,
 		Joined:  s.c.initial.Start != nil && int(s.id) <= s.c.initial.Servers && s.c.initial.Start.Servers[s.id-1].Joined,
 		Inbox:   s.inbox(),

@@ -31,7 +31,7 @@ func (w Workload) Validate() error {
 		return wrong("clients", "got %d, but must be between 0 and %d", w.Clients, maxClients)
 	case w.Clients > 0 && !(w.Rate >= minRate && w.Rate <= maxRate):
 		return wrong("rate", "got %v, but must be between %v and %v operations per simulated second", w.Rate, minRate, maxRate)
-	case !isShare(w.Reads):
+	case !isFraction(w.Reads):
 		return wrong("reads", "got %v, but must be the fraction of reads, between 0 and 1", w.Reads)
 	case !isLevel(w.Level):
 		return wrong("level", "got %q, but must be linearizable, lease or stale", w.Level)
@@ -48,7 +48,7 @@ func (w *Workload) period() raft.Micros {
 
 // setWorkload makes the first clients take part in the workload, and the others no longer. Operations in progress continue.
 func (c *Cluster) setWorkload(w Workload) {
-	c.load = w
+	c.workload = w
 	for len(c.clients) < w.Clients {
 		c.newClient()
 	}
@@ -61,12 +61,12 @@ func (c *Cluster) setWorkload(w Workload) {
 	}
 }
 
-// works reports whether the client takes part in the workload.
-func (cl *client) works() bool { return cl.id <= uint64(cl.c.load.Clients) }
+// inWorkload reports whether the client takes part in the workload.
+func (cl *client) inWorkload() bool { return cl.id <= uint64(cl.c.workload.Clients) }
 
 func (cl *client) awaitTurn(in raft.Micros) {
 	cl.turnID++
-	cl.c.queue.push(occurrence{at: cl.c.now + in, what: clientTurn, who: cl.id, life: cl.turnID})
+	cl.c.queue.push(occurrence{at: cl.c.now + in, kind: clientTurn, id: cl.id, generation: cl.turnID})
 }
 
 // takeTurn starts an operation unless the turn is void.
@@ -74,26 +74,26 @@ func (cl *client) takeTurn(turnID uint64) {
 	if turnID != cl.turnID {
 		return
 	}
-	cl.awaitTurn(cl.c.load.period())
+	cl.awaitTurn(cl.c.workload.period())
 	cl.turnMissed = cl.busy
 	if cl.busy {
 		cl.c.queue.steps++
 		return
 	}
-	cl.work()
+	cl.startWorkloadOperation()
 }
 
 // catchUp starts the operation whose turn came while the client was busy. In manual mode it must be picked.
 func (cl *client) catchUp() {
 	if cl.turnMissed && !cl.busy && !cl.c.manual {
 		cl.turnMissed = false
-		cl.work()
+		cl.startWorkloadOperation()
 	}
 }
 
-// work starts the next operation of the workload. Values are derived from the operation's id, so each is written only once.
-func (cl *client) work() {
-	c, w := cl.c, &cl.c.load
+// startWorkloadOperation starts the next operation of the workload. Values are derived from the operation's id, so each is written only once.
+func (cl *client) startWorkloadOperation() {
+	c, w := cl.c, &cl.c.workload
 	r := clientRequest{Op: kv.Put, Key: string(workloadKeys[c.random.Between(0, int64(w.Keys-1))])}
 	if w.Reads > 0 && c.random.Happens(w.Reads) {
 		r.Op, r.Level = kv.Get, w.Level

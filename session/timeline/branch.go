@@ -40,7 +40,7 @@ type branchTree struct {
 type branch struct {
 	id     ID
 	parent *branch // nil for the first branch
-	parted Position
+	fork   Position
 	own    actionList
 	first  ActionSummary // empty if there is no own action
 	goals  []Goal        // in order
@@ -52,10 +52,10 @@ type branch struct {
 }
 
 // actions returns the number of actions on the whole branch, including those before the fork.
-func (b *branch) actions() int { return b.parted.Actions + b.own.len() }
+func (b *branch) actions() int { return b.fork.Actions + b.own.len() }
 
 func (b *branch) describe() Branch {
-	d := Branch{ID: b.id, At: b.parted.At, End: b.end.At, Actions: b.own.len(), First: b.first}
+	d := Branch{ID: b.id, At: b.fork.At, End: b.end.At, Actions: b.own.len(), First: b.first}
 	if b.parent != nil {
 		d.Parent = b.parent.id
 	}
@@ -83,7 +83,7 @@ func (t *Timeline) Branches() []Branch {
 func (t *Timeline) ActionsFromFirstBranch() int {
 	n := t.Position().Actions
 	for b := t.player.current(); b.parent != nil; b = b.parent {
-		n = min(n, b.parted.Actions)
+		n = min(n, b.fork.Actions)
 	}
 	return n
 }
@@ -130,11 +130,11 @@ func (pl *player) fork() error {
 	// The parent is the branch that contains the present position. It is an ancestor of the current branch if that
 	// forked later.
 	here := pl.cur.position()
-	b := &branch{id: ID(len(pl.tree.branches) + 1), parent: pl.cur.owner(), parted: here, end: here, marked: pl.cur.cluster.Seq()}
+	b := &branch{id: ID(len(pl.tree.branches) + 1), parent: pl.cur.owner(), fork: here, end: here, marked: pl.cur.cluster.Seq()}
 	pl.tree.branches = append(pl.tree.branches, b)
 	pl.version++
-	pl.cur.path, pl.cur.ahead = b.path(), nil
-	pl.cur.prepare()
+	pl.cur.path, pl.cur.goalsAhead = b.path(), nil
+	pl.cur.loadNextAction()
 	return nil
 }
 
@@ -156,7 +156,7 @@ func (t *Timeline) Count() int { return len(t.tree.branches) }
 // Tip returns the current branch without its actions: its fork, its parent and its end.
 func (t *Timeline) Tip() TreeBranch {
 	b := t.player.current()
-	tip := TreeBranch{ID: b.id, Parted: b.parted, End: b.end}
+	tip := TreeBranch{ID: b.id, Parted: b.fork, End: b.end}
 	if b.parent != nil {
 		tip.Parent = b.parent.id
 	}

@@ -19,7 +19,7 @@ type checkpointStore struct {
 	near    *nearby     // nil if there is none
 	from    raft.Micros // moments before this time were dropped
 	spacing uint64      // distance between checkpoints, in events
-	kept    uint64      // seq of the last checkpoint at or before the present
+	lastSeq uint64      // seq of the last checkpoint at or before the present
 }
 
 // checkpoint is an immutable clone of the cluster from which a replay can start.
@@ -129,8 +129,8 @@ func nearest(path []*branch, p Position) *checkpoint {
 		if i > 0 {
 			return list[i-1] // the root at the latest
 		}
-		if path[j].parted.Before(p) {
-			p = path[j].parted
+		if path[j].fork.Before(p) {
+			p = path[j].fork
 		}
 	}
 }
@@ -139,18 +139,18 @@ func nearest(path []*branch, p Position) *checkpoint {
 func (s *checkpointStore) checkpoint() {
 	now, seq := s.cur.position(), s.cur.cluster.Seq()
 	if near := nearest(s.cur.path, now); seq-near.seq < s.spacing {
-		s.kept = near.seq
+		s.lastSeq = near.seq
 		return
 	}
 	s.keep(s.cur.owner(), s.cur.clone())
-	s.kept = seq
+	s.lastSeq = seq
 	s.limitMemory()
 }
 
 // keepEnd stores the end of a branch. It takes over the cursor's cluster, which must not change any more.
 func (s *checkpointStore) keepEnd(b *branch, c *cursor) {
 	b.checkpoints = slices.DeleteFunc(b.checkpoints, func(k *checkpoint) bool { return k.end })
-	if now := c.position(); b.parted.Before(now) && nearest(c.path, now).at != now {
+	if now := c.position(); b.fork.Before(now) && nearest(c.path, now).at != now {
 		s.keep(b, &checkpoint{at: now, seq: c.cluster.Seq(), cluster: c.cluster, end: true})
 		s.limitMemory()
 	}
@@ -196,7 +196,7 @@ func (s *checkpointStore) thinOut() bool {
 	}
 	s.spacing *= 2
 	s.spread(s.spacing, nil)
-	s.kept = nearest(s.cur.path, s.cur.position()).seq
+	s.lastSeq = nearest(s.cur.path, s.cur.position()).seq
 	return true
 }
 
@@ -237,7 +237,7 @@ func (s *checkpointStore) spread(spacing uint64, except *checkpoint) {
 	for _, b := range s.tree.branches {
 		var last uint64
 		if b.parent != nil {
-			last = nearest(b.parent.path(), b.parted).seq
+			last = nearest(b.parent.path(), b.fork).seq
 		}
 		b.checkpoints = slices.DeleteFunc(b.checkpoints, func(c *checkpoint) bool {
 			if c == s.root || c.seq-last >= spacing {

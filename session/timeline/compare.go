@@ -62,8 +62,8 @@ type ServerAtEnd struct {
 
 // Comparing is a prepared comparison. It can run on another goroutine.
 type Comparing struct {
-	a, b       *stretch // from the last common checkpoint
-	endA, endB *stretch
+	a, b       *segment // from the last common checkpoint
+	endA, endB *segment
 }
 
 // Compare prepares a comparison of two branches. It returns a *sim.Refusal if a branch does not exist or both are the
@@ -82,10 +82,10 @@ func (t *Timeline) Compare(a, b ID) (*Comparing, error) {
 	}
 	base := nearest(one.path(), common(one, other))
 	return &Comparing{
-		a:    stretchFrom(frozen(one), base, one.end),
-		b:    stretchFrom(frozen(other), base, other.end),
-		endA: stretchFrom(frozen(one), nearest(one.path(), one.end), one.end),
-		endB: stretchFrom(frozen(other), nearest(other.path(), other.end), other.end),
+		a:    segmentFrom(snapshotPath(one), base, one.end),
+		b:    segmentFrom(snapshotPath(other), base, other.end),
+		endA: segmentFrom(snapshotPath(one), nearest(one.path(), one.end), one.end),
+		endB: segmentFrom(snapshotPath(other), nearest(other.path(), other.end), other.end),
 	}, nil
 }
 
@@ -98,22 +98,22 @@ func common(a, b *branch) Position {
 	}
 	switch {
 	case i == len(one):
-		return other[i].parted
+		return other[i].fork
 	case i == len(other):
-		return one[i].parted
-	case one[i].parted.Before(other[i].parted):
-		return one[i].parted
+		return one[i].fork
+	case one[i].fork.Before(other[i].fork):
+		return one[i].fork
 	}
-	return other[i].parted
+	return other[i].fork
 }
 
 // Run executes the comparison until ctx ends.
 func (c *Comparing) Run(ctx context.Context) (Comparison, error) {
-	parts, err := c.parting(ctx)
+	parts, err := c.firstDifference(ctx)
 	if err != nil {
 		return Comparison{}, err
 	}
-	for _, end := range []*stretch{c.endA, c.endB} {
+	for _, end := range []*segment{c.endA, c.endB} {
 		if err := end.run(ctx, nil); err != nil {
 			return Comparison{}, err
 		}
@@ -123,11 +123,11 @@ func (c *Comparing) Run(ctx context.Context) (Comparison, error) {
 	return Comparison{A: sideOf(c.endA, &a), B: sideOf(c.endB, &b), Parts: parts, Servers: servers}, nil
 }
 
-// parting replays both branches in parallel until their events differ.
-func (c *Comparing) parting(ctx context.Context) (*Parting, error) {
-	a, b := &eventStream{stretch: c.a}, &eventStream{stretch: c.b}
+// firstDifference replays both branches in parallel until their events differ.
+func (c *Comparing) firstDifference(ctx context.Context) (*Parting, error) {
+	a, b := &eventStream{segment: c.a}, &eventStream{segment: c.b}
 	for _, side := range []*eventStream{a, b} {
-		side.see = side.add
+		side.observe = side.add
 	}
 	for {
 		eventA, err := a.next(ctx)
@@ -159,9 +159,9 @@ func (c *Comparing) parting(ctx context.Context) (*Parting, error) {
 	}
 }
 
-// eventStream iterates over the events of a stretch.
+// eventStream iterates over the events of a segment.
 type eventStream struct {
-	*stretch
+	*segment
 	waiting []encodedEvent
 	ended   bool
 }
@@ -198,7 +198,7 @@ func (t *eventStream) next(ctx context.Context) (*encodedEvent, error) {
 	return &first, nil
 }
 
-func sideOf(end *stretch, s *sim.State) Side {
+func sideOf(end *segment, s *sim.State) Side {
 	side := Side{Branch: end.cur.branch().id, End: s.Now, Hash: s.Hash, Violations: s.Violations}
 	var term raft.Term
 	for i := range s.Servers {
@@ -268,7 +268,7 @@ func (d *Difference) find() bool {
 func (d *Difference) sameLogs() bool {
 	a, b := d.A, d.B
 	start := max(a.base, b.base)
-	restA, restB := a.behind(start), b.behind(start)
+	restA, restB := a.entriesAfter(start), b.entriesAfter(start)
 	same := 0
 	for same < min(len(restA), len(restB)) && bytes.Equal(restA[same], restB[same]) {
 		same++
@@ -282,6 +282,6 @@ func (d *Difference) sameLogs() bool {
 	return false
 }
 
-func (e *ServerAtEnd) behind(index raft.Index) []json.RawMessage {
+func (e *ServerAtEnd) entriesAfter(index raft.Index) []json.RawMessage {
 	return slices.Clip(e.entries[min(int(index-e.base), len(e.entries)):])
 }

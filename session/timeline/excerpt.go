@@ -61,7 +61,7 @@ func (t *Timeline) Excerpt(id ID, at raft.Micros, r Range) (*Excerpt, error) {
 }
 
 // StartConfig returns the configuration at the beginning of the run.
-func (e *Excerpt) StartConfig() sim.Config { return e.part.first }
+func (e *Excerpt) StartConfig() sim.Config { return e.part.config }
 
 // Start returns the cluster from which the replay starts, or nil if it starts at the beginning of the run. The cluster
 // must not be changed, and is valid until Replay is called.

@@ -41,7 +41,7 @@ func (t *Timeline) Goals() []Goal {
 // GoalsHere returns the goals found on the way to the present position.
 func (t *Timeline) GoalsHere() []Goal {
 	all := goalsOn(t.player.cur.path)
-	return all[:len(all)-len(t.player.cur.ahead)]
+	return all[:len(all)-len(t.player.cur.goalsAhead)]
 }
 
 // goalsOn returns the goals found on a path, up to its end.
@@ -49,7 +49,7 @@ func goalsOn(path []*branch) []Goal {
 	var all []Goal
 	for i, b := range path {
 		for _, g := range b.goals {
-			if i+1 == len(path) || !path[i+1].parted.Before(g.Position) {
+			if i+1 == len(path) || !path[i+1].fork.Before(g.Position) {
 				all = append(all, g)
 			}
 		}
@@ -84,9 +84,9 @@ func (c *cursor) emit(g Goal) error {
 
 // emitAgain emits the recorded goals of the present position.
 func (c *cursor) emitAgain() error {
-	for len(c.ahead) > 0 && !c.position().Before(c.ahead[0].Position) {
-		g := c.ahead[0]
-		c.ahead = c.ahead[1:]
+	for len(c.goalsAhead) > 0 && !c.position().Before(c.goalsAhead[0].Position) {
+		g := c.goalsAhead[0]
+		c.goalsAhead = c.goalsAhead[1:]
 		if err := c.emit(g); err != nil {
 			return err
 		}
@@ -94,11 +94,11 @@ func (c *cursor) emitAgain() error {
 	return nil
 }
 
-// lookAhead loads the goals recorded after a checkpoint. A checkpoint is created after the goals of its own position
+// loadGoalsAhead loads the goals recorded after a checkpoint. A checkpoint is created after the goals of its own position
 // were emitted, except at the beginning of the run.
-func (c *cursor) lookAhead(from Position) {
-	c.ahead = goalsOn(c.path)
-	for len(c.ahead) > 0 && from != (Position{}) && !from.Before(c.ahead[0].Position) {
-		c.ahead = c.ahead[1:]
+func (c *cursor) loadGoalsAhead(from Position) {
+	c.goalsAhead = goalsOn(c.path)
+	for len(c.goalsAhead) > 0 && from != (Position{}) && !from.Before(c.goalsAhead[0].Position) {
+		c.goalsAhead = c.goalsAhead[1:]
 	}
 }

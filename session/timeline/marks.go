@@ -60,13 +60,13 @@ func (b *branch) addMark(m Mark, p Position) {
 // markBefore returns the last mark before the present position.
 func (c *cursor) markBefore(m Mark) (p Position, ok bool) {
 	before := c.position()
-	for j := c.owns; j >= 0; j-- {
+	for j := c.ownerIndex; j >= 0; j-- {
 		list := c.path[j].marks[m]
 		if i := firstNotBefore(list, before); i > 0 {
 			return list[i-1], true
 		}
 		// A mark at the fork itself belongs to the parent, and counts as before the fork.
-		if fork := c.path[j].parted; fork.Before(before) {
+		if fork := c.path[j].fork; fork.Before(before) {
 			before = Position{fork.At, fork.Actions + 1}
 		}
 	}
@@ -76,10 +76,10 @@ func (c *cursor) markBefore(m Mark) (p Position, ok bool) {
 // markAfter returns the first mark after the present position, on the whole branch.
 func (c *cursor) markAfter(m Mark) (p Position, ok bool) {
 	now := c.position()
-	for j := c.owns; j < len(c.path); j++ {
+	for j := c.ownerIndex; j < len(c.path); j++ {
 		list := c.path[j].marks[m]
 		i := firstNotBefore(list, Position{now.At, now.Actions + 1})
-		if i < len(list) && (j+1 == len(c.path) || !c.path[j+1].parted.Before(list[i])) {
+		if i < len(list) && (j+1 == len(c.path) || !c.path[j+1].fork.Before(list[i])) {
 			return list[i], true
 		}
 	}

@@ -12,9 +12,9 @@ import (
 
 // Moment is a moment of a branch that can be simulated independently of the timeline, also on another goroutine.
 type Moment struct {
-	*stretch
-	first sim.Config // the configuration at the beginning of the run
-	least uint64     // a lower bound for the seq at the moment
+	*segment
+	config sim.Config // the configuration at the beginning of the run
+	minSeq uint64     // a lower bound for the seq at the moment
 }
 
 // Now stands for the present position of the current branch, or for the end of another.
@@ -35,7 +35,7 @@ func (t *Timeline) Moment(id ID, at raft.Micros, whole bool) (*Moment, error) {
 }
 
 func (pl *player) moment(b *branch, base *checkpoint, to Position) *Moment {
-	return &Moment{stretchFrom(frozen(b), base, to), pl.cur.cluster.Config(), nearest(b.path(), to).seq}
+	return &Moment{segmentFrom(snapshotPath(b), base, to), pl.cur.cluster.Config(), nearest(b.path(), to).seq}
 }
 
 // target returns the position that a time stands for on a branch.
@@ -56,7 +56,7 @@ func (pl *player) target(id ID, at raft.Micros) (*branch, Position, error) {
 }
 
 // StartConfig returns the configuration at the beginning of the run.
-func (m *Moment) StartConfig() sim.Config { return m.first }
+func (m *Moment) StartConfig() sim.Config { return m.config }
 
 // Cluster simulates up to the moment and returns the cluster. see, if not nil, is called for each event on the way.
 // Cluster may be called once.
@@ -66,14 +66,14 @@ func (m *Moment) Cluster(ctx context.Context, see func(*sim.Event)) (*sim.Cluste
 
 // ClusterInSteps is like Cluster, and calls between after each step. between may copy the cluster, but not change it.
 func (m *Moment) ClusterInSteps(ctx context.Context, see func(*sim.Event), between func(*sim.Cluster)) (*sim.Cluster, error) {
-	m.see = see
+	m.observe = see
 	// Give up as soon as the remaining events can't fit into the budget, instead of using it up first.
 	meter := budget.From(ctx)
 	var exceeded error
 	err := m.run(ctx, func() bool {
 		between(m.cur.cluster)
-		if seq := m.cur.cluster.Seq(); seq < m.least && budget.Units(m.least-seq)*budget.Event > meter.Left() {
-			exceeded = meter.Expect(budget.Units(m.least-seq) * budget.Event)
+		if seq := m.cur.cluster.Seq(); seq < m.minSeq && budget.Units(m.minSeq-seq)*budget.Event > meter.Left() {
+			exceeded = meter.Expect(budget.Units(m.minSeq-seq) * budget.Event)
 		}
 		return exceeded != nil
 	})

@@ -8,9 +8,9 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Replay replays a stretch of a branch independently of the timeline, also on another goroutine.
+// Replay replays a segment of a branch independently of the timeline, also on another goroutine.
 type Replay struct {
-	*stretch
+	*segment
 	first *beginning
 	after uint64
 	count uint64 // about how many events it simulates
@@ -33,7 +33,7 @@ func (t *Timeline) Replay(id ID, after uint64, whole bool) (*Replay, error) {
 	for base.seq > after && base != t.store.root {
 		base = nearest(b.path(), justBefore(base.at))
 	}
-	return &Replay{stretch: stretchFrom(frozen(b), base, to), first: t.store.root.first, after: after, count: last - base.seq}, nil
+	return &Replay{segment: segmentFrom(snapshotPath(b), base, to), first: t.store.root.first, after: after, count: last - base.seq}, nil
 }
 
 // Length returns a lower bound for the number of events that the replay simulates.
@@ -45,7 +45,7 @@ func (r *Replay) Events(ctx context.Context, yield func(event []byte) error) err
 	var failed error
 	var buf []byte
 	meter := budget.From(ctx)
-	r.see = func(e *sim.Event) {
+	r.observe = func(e *sim.Event) {
 		if e.Seq > r.after && failed == nil {
 			buf = e.AppendJSON(buf[:0])
 			meter.Spend(budget.Encoding(buf))
@@ -55,7 +55,7 @@ func (r *Replay) Events(ctx context.Context, yield func(event []byte) error) err
 	r.open()
 	if r.cur.cluster.Now() == 0 && r.cur.applied == 0 && ctx.Err() == nil {
 		// Opening skipped the events that a cluster emits when it is created, so create another one to get them.
-		r.first.cluster(r.see)
+		r.first.cluster(r.observe)
 	}
 	err := r.run(ctx, func() bool { return failed != nil })
 	if failed != nil {
@@ -72,19 +72,19 @@ func (r *Replay) Scenario(ctx context.Context) (sim.Scenario, error) {
 	return r.cur.scenario()
 }
 
-// stretch is a part of a branch, from a checkpoint to a position. It has its own cluster.
-type stretch struct {
-	cur cursor
-	to  Position
-	see func(*sim.Event)
+// segment is a part of a branch, from a checkpoint to a position. It has its own cluster.
+type segment struct {
+	cur     cursor
+	to      Position
+	observe func(*sim.Event)
 
-	base  *checkpoint   // nil once the stretch is open
-	meter *budget.Meter // nil until the stretch runs
+	base  *checkpoint   // nil once the segment is open
+	meter *budget.Meter // nil until the segment runs
 }
 
-// run simulates up to the end of the stretch, or until stop, if not nil, returns true after a turn. It fails when ctx ends
+// run simulates up to the end of the segment, or until stop, if not nil, returns true after a turn. It fails when ctx ends
 // or its budget is used up. All replays outside the timeline go through here.
-func (s *stretch) run(ctx context.Context, stop func() bool) error {
+func (s *segment) run(ctx context.Context, stop func() bool) error {
 	s.open()
 	if s.meter == nil {
 		s.meter = budget.From(ctx)
@@ -100,18 +100,18 @@ func (s *stretch) run(ctx context.Context, stop func() bool) error {
 	return cmp.Or(err, failed)
 }
 
-func stretchFrom(path []*branch, base *checkpoint, to Position) *stretch {
-	s := &stretch{to: to, base: base, cur: cursor{path: path, applied: base.at.Actions}}
+func segmentFrom(path []*branch, base *checkpoint, to Position) *segment {
+	s := &segment{to: to, base: base, cur: cursor{path: path, applied: base.at.Actions}}
 	// Cloning a checkpoint has to be done now, because the timeline changes what its checkpoints share. Building the
-	// beginning of a run can take long, and is left to the goroutine that runs the stretch.
+	// beginning of a run can take long, and is left to the goroutine that runs the segment.
 	if base.first == nil {
 		s.open()
 	}
 	return s
 }
 
-// open creates the stretch's cluster, once.
-func (s *stretch) open() {
+// open creates the segment's cluster, once.
+func (s *segment) open() {
 	if s.base == nil {
 		return
 	}
@@ -119,21 +119,21 @@ func (s *stretch) open() {
 		if s.meter != nil {
 			s.meter.Observe(e)
 		}
-		if s.see != nil {
-			s.see(e)
+		if s.observe != nil {
+			s.observe(e)
 		}
 	})
 	s.cur.enter(s.base.at)
-	s.cur.prepare()
-	s.cur.lookAhead(s.base.at)
+	s.cur.loadNextAction()
+	s.cur.loadGoalsAhead(s.base.at)
 	s.base = nil
 }
 
-// frozen returns the path to a branch as a snapshot that later additions do not change.
-func frozen(b *branch) []*branch {
+// snapshotPath returns the path to a branch as a snapshot that later additions do not change.
+func snapshotPath(b *branch) []*branch {
 	var path []*branch
 	for _, live := range b.path() {
-		path = append(path, &branch{id: live.id, parted: live.parted, own: live.own, goals: live.goals, end: live.end})
+		path = append(path, &branch{id: live.id, fork: live.fork, own: live.own, goals: live.goals, end: live.end})
 	}
 	return path
 }

@@ -42,7 +42,7 @@ func (r *resting) isCheap(cur *cursor) bool {
 	case budget.Units(r.seq-r.base.seq)*budget.Event > budget.Inline:
 		return false
 	}
-	return stretchFrom(cur.path, r.base, r.at).run(budget.With(context.Background(), budget.Inline), nil) == nil
+	return segmentFrom(cur.path, r.base, r.at).run(budget.With(context.Background(), budget.Inline), nil) == nil
 }
 
 // Wake makes the timeline usable again after Rest. Otherwise it does nothing.

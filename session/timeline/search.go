@@ -46,10 +46,10 @@ func (m markSearch) run(ctx context.Context, s *Scout) error {
 // nearEvents is how far before the present a step back stores a moment for the next steps back.
 const nearEvents uint64 = 512
 
-// changeSearch finds the last position with an event or an action in the scout's stretch.
+// changeSearch finds the last position with an event or an action in the scout's segment.
 type changeSearch struct {
 	present uint64   // seq of the timeline's position
-	earlier *stretch // where to look if nothing happens in the scout's stretch; nil at the beginning of the run
+	earlier *segment // where to look if nothing happens in the scout's segment; nil at the beginning of the run
 }
 
 func (c *changeSearch) run(ctx context.Context, s *Scout) error {
@@ -59,7 +59,7 @@ func (c *changeSearch) run(ctx context.Context, s *Scout) error {
 	seq := start.seq
 	applied := start.at.Actions
 	far := start.seq+2*nearEvents < c.present
-	err := s.stretch.run(ctx, func() bool {
+	err := s.segment.run(ctx, func() bool {
 		if s.cur.cluster.Seq() != seq || s.cur.applied != applied {
 			found = s.cur.position()
 			seq = s.cur.cluster.Seq()
@@ -75,13 +75,13 @@ func (c *changeSearch) run(ctx context.Context, s *Scout) error {
 		return err
 	}
 	if unchanged := found == start.at && s.near == nil; unchanged && c.earlier != nil {
-		s.stretch, c.earlier = c.earlier, nil
+		s.segment, c.earlier = c.earlier, nil
 		s.open()
 		s.first = s.cur.cluster.Seq()
 		return c.run(ctx, s)
 	}
 	meter := s.meter
-	s.stretch = stretchFrom(s.cur.path, start, found)
+	s.segment = segmentFrom(s.cur.path, start, found)
 	s.meter = meter
-	return s.stretch.run(ctx, nil)
+	return s.segment.run(ctx, nil)
 }

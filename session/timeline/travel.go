@@ -60,13 +60,13 @@ func ScoutStepBack(t *Timeline) *Scout {
 	if s.refusal != nil {
 		return s
 	}
-	s.search = &changeSearch{present: cur.cluster.Seq(), earlier: stretchBefore(t, t.store.nearest(cur.path, last))}
+	s.search = &changeSearch{present: cur.cluster.Seq(), earlier: segmentBefore(t, t.store.nearest(cur.path, last))}
 	return s
 }
 
-// stretchBefore returns a stretch that ends at a checkpoint of the current branch, and contains the last event or action up to
+// segmentBefore returns a segment that ends at a checkpoint of the current branch, and contains the last event or action up to
 // that checkpoint. It returns nil for the beginning of the run.
-func stretchBefore(t *Timeline, end *checkpoint) *stretch {
+func segmentBefore(t *Timeline, end *checkpoint) *segment {
 	if end == t.store.root {
 		return nil
 	}
@@ -74,7 +74,7 @@ func stretchBefore(t *Timeline, end *checkpoint) *stretch {
 	for base != t.store.root && base.seq == end.seq && base.at.Actions == end.at.Actions {
 		base = nearest(t.player.cur.path, justBefore(base.at))
 	}
-	return stretchFrom(frozen(t.player.current()), base, Position{end.at.At, math.MaxInt})
+	return segmentFrom(snapshotPath(t.player.current()), base, Position{end.at.At, math.MaxInt})
 }
 
 func justBefore(p Position) Position {

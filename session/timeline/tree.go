@@ -48,7 +48,7 @@ func (t *Timeline) Tree() (Tree, error) {
 	cfg := t.player.cur.cluster.Config()
 	tree := Tree{Engine: cfg.Engine, Seed: cfg.Seed, Servers: cfg.Servers, Config: cfg, Start: cfg.Start, Current: t.Current(), Position: t.Position(), From: t.store.from}
 	for _, b := range t.tree.branches {
-		exported := TreeBranch{ID: b.id, Parent: b.describe().Parent, Parted: b.parted, Actions: []sim.Action{}, Goals: slices.Clone(b.goals), End: b.end}
+		exported := TreeBranch{ID: b.id, Parent: b.describe().Parent, Parted: b.fork, Actions: []sim.Action{}, Goals: slices.Clone(b.goals), End: b.end}
 		for i := range b.own.len() {
 			a, err := b.own.get(i)
 			if err != nil {
@@ -115,7 +115,7 @@ func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits 
 	t.player.meter, t.player.stop = nil, nil
 	// A long move also ends on a clone, whose Memory leaves out the spare capacity of the logs. Without this, a run would count for
 	// more after a restart than before.
-	t.player.cur.cluster = t.player.cur.cluster.Clone(t.player.saw)
+	t.player.cur.cluster = t.player.cur.cluster.Clone(t.player.onEvent)
 	t.store.from = max(t.store.from, min(tree.From, tree.Position.At))
 	t.player.observe = observe
 	return t, nil
@@ -126,7 +126,7 @@ const maxEnd raft.Micros = 24 * 3600 * 1e6
 
 // addBranch adds an exported branch.
 func (pl *player) addBranch(from *TreeBranch) error {
-	b := &branch{id: from.ID, parted: from.Parted, goals: slices.Clone(from.Goals), end: from.End}
+	b := &branch{id: from.ID, fork: from.Parted, goals: slices.Clone(from.Goals), end: from.End}
 	switch {
 	case int(from.ID) != len(pl.tree.branches)+1:
 		return fmt.Errorf("invalid ID %d; IDs must be consecutive and start at 1", from.ID)
@@ -144,7 +144,7 @@ func (pl *player) addBranch(from *TreeBranch) error {
 		}
 		b.parent = parent
 		c := cursor{path: parent.path()}
-		if parent.end.Before(from.Parted) || from.Parted.Before(parent.parted) || !c.has(from.Parted) {
+		if parent.end.Before(from.Parted) || from.Parted.Before(parent.fork) || !c.has(from.Parted) {
 			return fmt.Errorf("the fork point (%d µs, %d actions) is not on branch %d", from.Parted.At, from.Parted.Actions, from.Parent)
 		}
 	}
@@ -170,8 +170,8 @@ func (pl *player) addBranch(from *TreeBranch) error {
 	pl.tree.actions += len(from.Actions)
 	if from.ID == 1 {
 		pl.cur.path = []*branch{b}
-		pl.cur.prepare()
-		pl.cur.lookAhead(Position{})
+		pl.cur.loadNextAction()
+		pl.cur.loadGoalsAhead(Position{})
 	}
 	return nil
 }

@@ -4,10 +4,10 @@ import "encoding/binary"
 
 // closeFinder follows the frames that the library writes, in pieces of any size, until it has seen a whole Close frame.
 type closeFinder struct {
-	header  [10]byte // of the current frame: RFC 6455, section 5.2. A server's frames have no mask.
-	have    int      // bytes of the header so far
-	payload uint64   // bytes of the current frame that are still to come
-	found   bool
+	header    [10]byte // of the current frame: RFC 6455, section 5.2. A server's frames have no mask.
+	headerLen int      // bytes of the header so far
+	payload   uint64   // bytes of the current frame that are still to come
+	found     bool
 }
 
 // scan returns the part of p that doesn't come after a Close frame.
@@ -20,8 +20,8 @@ func (f *closeFinder) scan(p []byte) []byte {
 			f.payload -= n
 			i += int(n)
 		} else {
-			f.header[f.have] = p[i]
-			f.have++
+			f.header[f.headerLen] = p[i]
+			f.headerLen++
 			i++
 			if !f.endHeader() {
 				continue
@@ -35,15 +35,15 @@ func (f *closeFinder) scan(p []byte) []byte {
 // endHeader starts the payload if the header is complete.
 func (f *closeFinder) endHeader() bool {
 	switch length := f.header[1]; {
-	case f.have == 2 && length < length16:
+	case f.headerLen == 2 && length < length16:
 		f.payload = uint64(length)
-	case f.have == 4 && length == length16:
+	case f.headerLen == 4 && length == length16:
 		f.payload = uint64(binary.BigEndian.Uint16(f.header[2:]))
-	case f.have == len(f.header):
+	case f.headerLen == len(f.header):
 		f.payload = binary.BigEndian.Uint64(f.header[2:])
 	default:
 		return false
 	}
-	f.have = 0
+	f.headerLen = 0
 	return true
 }

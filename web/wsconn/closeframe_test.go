@@ -34,7 +34,7 @@ func TestCloseFrameIsFoundInPiecesOfAnySize(t *testing.T) {
 func TestSlowClientGetsTheCloseFrameLast(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		server, client := net.Pipe()
-		l := &line{Conn: server, stallTimeout: time.Minute}
+		l := &transport{Conn: server, stallTimeout: time.Minute}
 		l.holdText([]byte("first"))
 		go l.release()
 		synctest.Wait()
@@ -55,7 +55,7 @@ func TestSlowClientGetsTheCloseFrameLast(t *testing.T) {
 func TestClosingDoesNotWaitForAStalledClient(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		server, client := net.Pipe()
-		l := &line{Conn: server, stallTimeout: time.Minute}
+		l := &transport{Conn: server, stallTimeout: time.Minute}
 		l.hold()
 		_, _ = l.Write(normalClose)
 		_ = l.Close()

@@ -60,7 +60,7 @@ func TestPongsAreReadDuringALongCommand(t *testing.T) {
 // Text frames up to the size of a slice get their header from holdText, and longer ones from the library.
 func TestFramesOfEveryHeaderSizeArrive(t *testing.T) {
 	client, stream := newFixture(t, nil).dial(t)
-	for _, size := range []int{1, 125, 126, 127, 256, slice, slice + 1, 1 << 16} {
+	for _, size := range []int{1, 125, 126, 127, 256, writeSize, writeSize + 1, 1 << 16} {
 		want := strings.Repeat("x", size)
 		stream.out <- []byte(want)
 		if got, err := client.Next(t.Context()); err != nil || string(got) != want {

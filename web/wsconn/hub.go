@@ -50,7 +50,7 @@ type Hub struct {
 	timing      timing
 	maxBytes    int64
 	compressors compressors
-	deep        *workerpool.Workers // for writes and commands, so that the goroutines of viewers stay small
+	workers     *workerpool.Workers // for writes and commands, so that the goroutines of viewers stay small
 	live        sync.WaitGroup
 	tabs        tabs
 
@@ -61,20 +61,20 @@ type Hub struct {
 
 // timing contains the timeouts for clients that do not respond. Slow clients that make progress are never disconnected.
 type timing struct {
-	write   time.Duration // for the client to accept a slice of data
-	ping    time.Duration // interval of pings; many proxies close connections after a minute of silence
-	pong    time.Duration // for the answer to a ping, which on a slow connection waits behind earlier frames
-	goodbye time.Duration // for the answer to a close frame when the server stops
+	write    time.Duration // for the client to accept a slice of data
+	ping     time.Duration // interval of pings; many proxies close connections after a minute of silence
+	pong     time.Duration // for the answer to a ping, which on a slow connection waits behind earlier frames
+	shutdown time.Duration // for the answer to a close frame when the server stops
 }
 
 // NewHub returns a hub. Its viewers may send frames of up to maxBytes.
 func NewHub(maxBytes int64, log *slog.Logger) *Hub {
 	return &Hub{
 		log:         log,
-		timing:      timing{write: 30 * time.Second, ping: 25 * time.Second, pong: 30 * time.Second, goodbye: 2 * time.Second},
+		timing:      timing{write: 30 * time.Second, ping: 25 * time.Second, pong: 30 * time.Second, shutdown: 2 * time.Second},
 		maxBytes:    maxBytes,
 		compressors: newCompressors(),
-		deep:        workerpool.New(),
+		workers:     workerpool.New(),
 		viewers:     make(map[*viewer]struct{}),
 	}
 }
@@ -130,14 +130,14 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 	conn.SetReadLimit(2 * h.maxBytes)
 	ctx, cancel := context.WithCancel(context.Background())
 	v := &viewer{
-		conn: conn, stream: stream, timing: h.timing, maxBytes: h.maxBytes, ctx: ctx, cancel: cancel, deep: h.deep,
+		conn: conn, stream: stream, timing: h.timing, maxBytes: h.maxBytes, ctx: ctx, cancel: cancel, workers: h.workers,
 		sender: sender{
-			conn: conn, line: wrapper.line, compressors: h.compressors,
+			conn: conn, transport: wrapper.transport, compressors: h.compressors,
 			compression: w.Header().Get("Sec-WebSocket-Extensions") != "",
 			chunks:      r.URL.Query().Get("chunks") == "1",
 		},
 	}
-	v.commands.workers = h.deep
+	v.commands.workers = h.workers
 	v.commands.onError = func(err error) { v.end(closingFor(err)) }
 	if !h.add(v) {
 		stream.Close()
@@ -155,7 +155,7 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 // Drain tells all viewers that the server restarts and waits until they have disconnected. It cuts the connections that do not
 // answer soon, or when ctx ends: a sleeping phone never answers.
 func (h *Hub) Drain(ctx context.Context) {
-	defer h.deep.End()
+	defer h.workers.End()
 	h.mu.Lock()
 	h.draining = true
 	viewers := slices.Collect(maps.Keys(h.viewers))
@@ -164,7 +164,7 @@ func (h *Hub) Drain(ctx context.Context) {
 	for _, v := range viewers {
 		go v.end(restarting) // waits for the client's answer
 	}
-	ctx, cancel := context.WithTimeout(ctx, h.timing.goodbye)
+	ctx, cancel := context.WithTimeout(ctx, h.timing.shutdown)
 	defer cancel()
 	gone := make(chan struct{})
 	go func() {
@@ -176,7 +176,7 @@ func (h *Hub) Drain(ctx context.Context) {
 	case <-ctx.Done():
 		h.log.Info("disconnected viewers that did not respond at shutdown", "viewers", h.Viewers())
 		for _, v := range viewers {
-			v.cut()
+			v.abort()
 		}
 	}
 }

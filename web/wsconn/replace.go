@@ -34,7 +34,7 @@ func (t *tabs) run(key tabKey, v *viewer) {
 		defer close(own.done)
 		if found, ok := t.latest.Swap(key, own); ok {
 			previous := found.(*tabConnection)
-			previous.viewer.cut()
+			previous.viewer.abort()
 			<-previous.done
 		}
 	}

@@ -41,7 +41,7 @@ func newCompressors() compressors { return make(compressors, max(1, runtime.GOMA
 // sender sends frames to one client, one at a time.
 type sender struct {
 	conn        *websocket.Conn
-	line        *line
+	transport   *transport
 	compressors compressors
 	compression bool // the client accepts compressed messages
 	chunks      bool // the client accepts long frames in chunks
@@ -59,40 +59,40 @@ func (s *sender) send(ctx context.Context, frame []byte) error {
 	s.sending.Store(true)
 	defer s.sending.Store(false)
 	if !s.chunks || len(frame) <= chunkBytes {
-		return s.message(ctx, websocket.MessageText, frame)
+		return s.sendMessage(ctx, websocket.MessageText, frame)
 	}
-	if err := s.message(ctx, websocket.MessageText, fmt.Appendf(nil, `{"kind":"chunks","bytes":%d}`, len(frame))); err != nil {
+	if err := s.sendMessage(ctx, websocket.MessageText, fmt.Appendf(nil, `{"kind":"chunks","bytes":%d}`, len(frame))); err != nil {
 		return err
 	}
 	for chunk := range slices.Chunk(frame, chunkBytes) {
-		if err := s.message(ctx, websocket.MessageBinary, chunk); err != nil {
+		if err := s.sendMessage(ctx, websocket.MessageBinary, chunk); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *sender) message(ctx context.Context, kind websocket.MessageType, text []byte) error {
+func (s *sender) sendMessage(ctx context.Context, kind websocket.MessageType, text []byte) error {
 	if s.acquireCompressor(len(text)) {
-		s.line.hold()
+		s.transport.hold()
 		err := s.conn.Write(ctx, kind, text)
 		<-s.compressors
 		defer s.noteDuration(time.Now())
-		return errors.Join(err, s.line.release())
+		return errors.Join(err, s.transport.release())
 	}
 	defer s.noteDuration(time.Now())
-	if len(text) <= slice {
-		if kind == websocket.MessageText && s.line.holdText(text) {
-			return s.line.release()
+	if len(text) <= writeSize {
+		if kind == websocket.MessageText && s.transport.holdText(text) {
+			return s.transport.release()
 		}
-		s.line.hold()
-		return errors.Join(s.plain(ctx, kind, text), s.line.release())
+		s.transport.hold()
+		return errors.Join(s.sendUncompressed(ctx, kind, text), s.transport.release())
 	}
-	return s.plain(ctx, kind, text)
+	return s.sendUncompressed(ctx, kind, text)
 }
 
-// plain sends a message uncompressed.
-func (s *sender) plain(ctx context.Context, kind websocket.MessageType, text []byte) error {
+// sendUncompressed sends a message uncompressed.
+func (s *sender) sendUncompressed(ctx context.Context, kind websocket.MessageType, text []byte) error {
 	if !s.compression || len(text) < minCompressed {
 		return s.conn.Write(ctx, kind, text)
 	}

@@ -54,7 +54,7 @@ func TestSlowViewer(t *testing.T) {
 		stream.out <- frame
 		start := time.Now()
 		const header = 10 // the size of a WebSocket header for this length
-		got, piece := bytes.Buffer{}, make([]byte, slice)
+		got, piece := bytes.Buffer{}, make([]byte, writeSize)
 		for got.Len() < header+len(frame) {
 			n, err := io.ReadAtLeast(in, piece, 1)
 			if err != nil {
@@ -201,7 +201,7 @@ func TestChunks(t *testing.T) {
 
 // The answers would otherwise fill the memory if the client does not read them.
 func TestPingFlood(t *testing.T) {
-	l := &line{holding: true, sending: true}
+	l := &transport{holding: true, sending: true}
 	pong := make([]byte, 125)
 	for range maxHeld / len(pong) {
 		if _, err := l.Write(pong); err != nil {

@@ -131,7 +131,7 @@ func TestDrainCutsUnresponsiveViewers(t *testing.T) {
 		withRawClient(t, func(t *testing.T, c *rawClient) {
 			go c.hub.Drain(t.Context())
 			c.expect(closeFrame)
-			c.expectDisconnectAfter(c.hub.timing.goodbye)
+			c.expectDisconnectAfter(c.hub.timing.shutdown)
 		})
 	})
 	t.Run("when the context is canceled", func(t *testing.T) {

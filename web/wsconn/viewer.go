@@ -24,7 +24,7 @@ type viewer struct {
 	maxBytes int64
 	ctx      context.Context // until the connection ends
 	cancel   context.CancelFunc
-	deep     *workerpool.Workers
+	workers  *workerpool.Workers
 	ended    sync.Once
 	commands commandQueue
 
@@ -32,7 +32,7 @@ type viewer struct {
 	wakeFunc, writeFunc func()
 
 	mu      sync.Mutex
-	over    bool // nothing may be written any more
+	closed  bool // nothing may be written any more
 	writing sync.WaitGroup
 }
 
@@ -60,7 +60,7 @@ func (v *viewer) run() {
 	v.commands.wait()
 	v.end(reason)
 	v.mu.Lock()
-	v.over = true
+	v.closed = true
 	v.mu.Unlock()
 	v.writing.Wait()
 }
@@ -69,9 +69,9 @@ func (v *viewer) run() {
 func (v *viewer) wake() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if !v.over {
+	if !v.closed {
 		v.writing.Add(1)
-		v.deep.Go(v.writeFunc)
+		v.workers.Go(v.writeFunc)
 	}
 }
 
@@ -126,11 +126,11 @@ func (v *viewer) write() {
 	}
 }
 
-// cut closes the connection without a handshake, so that blocked reads and writes fail.
-func (v *viewer) cut() {
+// abort closes the connection without a handshake, so that blocked reads and writes fail.
+func (v *viewer) abort() {
 	v.commands.close()
 	v.cancel()
-	_ = v.line.Conn.Close()
+	_ = v.transport.Conn.Close()
 }
 
 // keepAlive sends pings at intervals. It uses a timer instead of a goroutine, because there may be thousands of viewers.

@@ -16,8 +16,8 @@ const (
 	// sendBuffer limits the system's send buffer per viewer. By default it grows to megabytes: then a slow connection looks like
 	// a dead one, and a slow viewer sees a state from a minute ago.
 	sendBuffer = 64 << 10
-	// slice is how much data a client must accept within the stall timeout.
-	slice = 8 << 10
+	// writeSize is how much data a client must accept within the stall timeout.
+	writeSize = 8 << 10
 	// readBuffer and writeBuffer are the sizes of the library's buffers for each connection. They can be small, because commands are short and transport collects the pieces of a short message.
 	readBuffer, writeBuffer = 128, 128
 	// maxHeld bounds the answers to pings that wait for a slow connection.
@@ -26,16 +26,16 @@ const (
 	length16 = 126
 )
 
-// line is the connection below the WebSocket library. A write may take any time, but fails if the client makes no progress within
+// transport is the connection below the WebSocket library. A write may take any time, but fails if the client makes no progress within
 // the stall timeout.
 //
 // A Close frame is the last thing that it sends (RFC 6455, section 5.5.1), which the library doesn't ensure.
-type line struct {
+type transport struct {
 	net.Conn
 	stallTimeout time.Duration
 
 	mu      sync.Mutex
-	passing bool    // a write of the library is in progress
+	writing bool    // a write of the library is in progress
 	holding bool    // writes are appended to held
 	sending bool    // held is being sent
 	held    *[]byte // from heldBuffers; nil if nothing is held
@@ -46,10 +46,10 @@ type line struct {
 	deadline time.Time // of writes, which never overlap
 }
 
-var errFlood = errors.New("too much data is queued for a slow connection")
+var errQueueFull = errors.New("too much data is queued for a slow connection")
 
 // Write implements net.Conn. The library calls it for one frame at a time.
-func (l *line) Write(p []byte) (int, error) {
+func (l *transport) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	size := len(p)
@@ -58,28 +58,28 @@ func (l *line) Write(p []byte) (int, error) {
 		return size, nil
 	}
 	if !l.holding {
-		l.passing = true
+		l.writing = true
 		l.mu.Unlock()
 		n, err := l.write(p)
 		l.mu.Lock()
-		l.passing = false
+		l.writing = false
 		if err != nil {
 			return n, err
 		}
 		return size, nil
 	}
 	if l.held == nil {
-		l.held = pieces.Get().(*[]byte)
+		l.held = heldBuffers.Get().(*[]byte)
 	}
 	if l.sending && len(*l.held)+len(p) > maxHeld {
-		return 0, errFlood
+		return 0, errQueueFull
 	}
 	*l.held = append(*l.held, p...)
 	return size, nil
 }
 
 // Close implements net.Conn. If a Close frame is waiting behind other data, the connection stays open until release has sent it.
-func (l *line) Close() error {
+func (l *transport) Close() error {
 	l.mu.Lock()
 	l.closing = l.holding && l.closeFrame.found
 	later := l.closing
@@ -91,7 +91,7 @@ func (l *line) Close() error {
 }
 
 // hold buffers all writes until release, so that the pieces of a message are sent together. It also keeps a slow connection from tying up a compressor, which takes more than a megabyte until the library has written the whole message.
-func (l *line) hold() {
+func (l *transport) hold() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.holding = true
@@ -102,15 +102,15 @@ func (l *line) hold() {
 //
 // The library's control frames fit into writeBuffer, so they arrive in one write and can't be split by this frame.
 // holdText returns false and does nothing while such a write is in progress, or after a Close frame.
-func (l *line) holdText(text []byte) bool {
+func (l *transport) holdText(text []byte) bool {
 	const finalText = 0x81 // RFC 6455, section 5.2
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.passing || l.closeFrame.found {
+	if l.writing || l.closeFrame.found {
 		return false
 	}
 	l.holding = true
-	l.held = pieces.Get().(*[]byte)
+	l.held = heldBuffers.Get().(*[]byte)
 	frame := append(*l.held, finalText)
 	if len(text) < length16 {
 		frame = append(frame, byte(len(text)))
@@ -121,11 +121,11 @@ func (l *line) holdText(text []byte) bool {
 	return true
 }
 
-// pieces are reused for the data between hold and release.
-var pieces = sync.Pool{New: func() any { return new([]byte) }}
+// heldBuffers are reused for the data between hold and release.
+var heldBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // release sends the buffered data, including what is written meanwhile. It must follow every hold.
-func (l *line) release() (err error) {
+func (l *transport) release() (err error) {
 	for {
 		l.mu.Lock()
 		next := l.held
@@ -141,20 +141,20 @@ func (l *line) release() (err error) {
 			return err
 		}
 		_, err = l.write(*next)
-		if cap(*next) <= 2*slice {
+		if cap(*next) <= 2*writeSize {
 			*next = (*next)[:0]
-			pieces.Put(next)
+			heldBuffers.Put(next)
 		}
 	}
 }
 
-func (l *line) write(p []byte) (int, error) {
+func (l *transport) write(p []byte) (int, error) {
 	written := 0
 	for written < len(p) {
 		if err := l.extendDeadline(); err != nil {
 			return written, err
 		}
-		n, err := l.Conn.Write(p[written:min(written+slice, len(p))])
+		n, err := l.Conn.Write(p[written:min(written+writeSize, len(p))])
 		written += n
 		if err != nil {
 			return written, err
@@ -165,7 +165,7 @@ func (l *line) write(p []byte) (int, error) {
 
 // extendDeadline gives the next write at least the stall timeout. Moving a deadline is too expensive to do for every frame,
 // so it adds some slack.
-func (l *line) extendDeadline() error {
+func (l *transport) extendDeadline() error {
 	if time.Until(l.deadline) >= l.stallTimeout {
 		return nil
 	}
@@ -178,7 +178,7 @@ type hijacker struct {
 	http.ResponseWriter
 	http.Hijacker
 	stallTimeout time.Duration
-	line         *line
+	transport    *transport
 }
 
 // Hijack is called once, for the upgrade.
@@ -190,8 +190,8 @@ func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	if tcp, ok := conn.(interface{ SetWriteBuffer(int) error }); ok {
 		_ = tcp.SetWriteBuffer(sendBuffer) // if the system refuses, its buffer is larger
 	}
-	h.line = &line{Conn: conn, stallTimeout: h.stallTimeout}
-	return h.line, bufio.NewReadWriter(smallReader(conn, rw.Reader), bufio.NewWriterSize(h.line, writeBuffer)), nil
+	h.transport = &transport{Conn: conn, stallTimeout: h.stallTimeout}
+	return h.transport, bufio.NewReadWriter(smallReader(conn, rw.Reader), bufio.NewWriterSize(h.transport, writeBuffer)), nil
 }
 
 // smallReader returns a reader that holds what net/http has read beyond the request.
