@@ -7,12 +7,13 @@ import (
 	"strconv"
 )
 
-// Local returns the address of a server on this machine from its URL, as in http://127.0.0.1:8080. It returns an error for every other
-// machine. Names are not looked up: "localhost" stands for 127.0.0.1.
+// Local returns the address of a server on this machine from its URL, as in http://127.0.0.1:8080. It returns an error
+// for every other machine. Names are not looked up: "localhost" stands for 127.0.0.1.
 func Local(server string) (netip.AddrPort, error) {
 	u, err := url.Parse(server)
 	if err != nil || u.Scheme != "http" || u.Host == "" {
-		return netip.AddrPort{}, fmt.Errorf("%q must be the URL of a server on this machine, such as http://127.0.0.1:8080", server)
+		return netip.AddrPort{}, fmt.Errorf("%q must be the URL of a server on this machine, "+
+			"such as http://127.0.0.1:8080", server)
 	}
 	port := uint64(80)
 	if text := u.Port(); text != "" {
@@ -23,7 +24,8 @@ func Local(server string) (netip.AddrPort, error) {
 	ip := netip.AddrFrom4([4]byte{127, 0, 0, 1})
 	if host := u.Hostname(); host != "localhost" {
 		if ip, err = netip.ParseAddr(host); err != nil || !ip.IsLoopback() {
-			return netip.AddrPort{}, fmt.Errorf("%s is not on this machine; only loopback addresses such as http://127.0.0.1:8080 can be load-tested", host)
+			return netip.AddrPort{}, fmt.Errorf("%s is not on this machine; "+
+				"only loopback addresses such as http://127.0.0.1:8080 can be load-tested", host)
 		}
 	}
 	return netip.AddrPortFrom(ip, uint16(port)), nil

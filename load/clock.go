@@ -6,7 +6,9 @@ import (
 	"raftplayground/raft"
 )
 
-// clock computes when an event should reach a viewer. The server announces its speed and the cluster time from which it applies, which determines the wall time of every later event. The smallest delay seen so far counts as network latency, not as lag.
+// clock computes when an event should reach a viewer. The server announces its speed and the cluster time from which it
+// applies, which determines the wall time of every later event. The smallest delay seen so far counts as network
+// latency, not as lag.
 type clock struct {
 	playing  bool
 	segments []segment // in order; never empty while playing
@@ -57,7 +59,8 @@ func (c *clock) due(at raft.Micros) time.Time {
 	return current.wall.Add(time.Duration(float64(at-current.at) / current.speed * float64(time.Microsecond)))
 }
 
-// lag returns how late an event arrived. at is the event's cluster time, now is the cluster time at which its frame was sent, and wall is when the frame arrived. ok is false while the clock is paused.
+// lag returns how late an event arrived. at is the event's cluster time, now is the cluster time at which its frame was
+// sent, and wall is when the frame arrived. ok is false while the clock is paused.
 func (c *clock) lag(at, now raft.Micros, wall time.Time) (lag time.Duration, ok bool) {
 	if !c.playing {
 		return 0, false

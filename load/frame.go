@@ -27,7 +27,8 @@ const (
 	kindKeyframe = "keyframe"
 )
 
-// parseFrame searches for fields by name instead of decoding the whole message, because tens of thousands arrive per second. ok is false if a field is missing.
+// parseFrame searches for fields by name instead of decoding the whole message, because tens of thousands arrive per
+// second. ok is false if a field is missing.
 func parseFrame(text []byte) (f frame, ok bool) {
 	kind, ok := field(text, `"kind":"`)
 	if !ok {

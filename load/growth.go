@@ -37,7 +37,8 @@ func growths() []Growth {
 	return all
 }
 
-// Grow measures how the cost grows with the number of clusters, servers and viewers, so it ignores those fields of o. It calls start to get a fresh server for each run.
+// Grow measures how the cost grows with the number of clusters, servers and viewers, so it ignores those fields of o.
+// It calls start to get a fresh server for each run.
 func Grow(ctx context.Context, o Options, start func(Options) (*Server, error)) ([]Growth, error) {
 	all := growths()
 	for i := range all {
@@ -87,7 +88,8 @@ func WritePlot(w io.Writer, all []Growth) error {
 		for j, r := range g.Reports {
 			x := left + 10 + step*j + step/2
 			height := int(int64(plotBottom-plotTop) * int64(r.Processor) / int64(most))
-			fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="#3b82c4"/>`+"\n", x-barWidth/2, plotBottom-height, barWidth, height)
+			fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="#3b82c4"/>`+"\n",
+				x-barWidth/2, plotBottom-height, barWidth, height)
 			label(x, plotBottom-height-6, fmt.Sprintf("%.0f ms", milliseconds(r.Processor)))
 			label(x, plotBottom+16, strconv.Itoa(g.parameter(&r)))
 		}

@@ -38,7 +38,8 @@ const defaultServers = 5
 func (o *Options) validate() error {
 	switch {
 	case o.Clusters < 1 || o.Viewers < 1 || o.Clusters*o.Viewers > maxViewers:
-		return fmt.Errorf("invalid load of %d clusters with %d viewers each: both must be at least 1, with at most %d viewers in total", o.Clusters, o.Viewers, maxViewers)
+		return fmt.Errorf("invalid load of %d clusters with %d viewers each: "+
+			"both must be at least 1, with at most %d viewers in total", o.Clusters, o.Viewers, maxViewers)
 	case o.Servers < 1 || o.Servers > 9:
 		return fmt.Errorf("invalid server count %d: must be between 1 and 9", o.Servers)
 	case o.For <= 0 || o.For > maxDuration:
@@ -104,8 +105,8 @@ const concurrentOpens = 8
 // maxRetryAfter is the longest Retry-After that is worth waiting for.
 const maxRetryAfter = 15 * time.Second
 
-// retryPeriod is how long a run keeps retrying after the server first asked it to wait. New clusters cost more than playing
-// ones, so a server that is refusing them may have room a little later. After this time, it counts as full.
+// retryPeriod is how long a run keeps retrying after the server first asked it to wait. New clusters cost more than
+// playing ones, so a server that is refusing them may have room a little later. After this time, it counts as full.
 var retryPeriod = time.Minute
 
 var errFull = errors.New("the server is full")
@@ -113,7 +114,8 @@ var errFull = errors.New("the server is full")
 // warmupTime is the longest wait between opening the last cluster and starting the measurement.
 const warmupTime = 3 * time.Second
 
-// Run opens the clusters, measures for a time, and closes the connections. It returns an error if no cluster can be opened.
+// Run opens the clusters, measures for a time, and closes the connections. It returns an error if no cluster can be
+// opened.
 func Run(ctx context.Context, o Options) (Report, error) {
 	if err := o.validate(); err != nil {
 		return Report{}, err
@@ -152,12 +154,25 @@ func (r *run) measure(ctx context.Context, before usage) (Report, error) {
 		err = fmt.Errorf("failed to parse %d messages from the server", n)
 	}
 	return Report{
-		Clusters: r.Clusters, Servers: r.Servers, Viewers: r.Viewers, Play: r.Play, For: took.Round(time.Second),
-		P50: c.lags.quantile(0.5), P99: c.lags.quantile(0.99), Most: time.Duration(c.lags.longest.Load()),
-		Frames: float64(c.frames.Load()) / took.Seconds() / viewers, Events: float64(c.events.Load()) / took.Seconds() / viewers,
-		Gaps: c.gaps.Load(), Lost: c.lost.Load(), Held: r.held, Refused: r.Clusters*r.Viewers - len(r.sockets), Waited: int(r.waited.Load()),
-		Known: hasFirst && hasLast, Processor: time.Duration(float64(last.cpuTime-first.cpuTime) / took.Seconds()),
-		MemoryFirst: first.memory - before.memory, MemoryLast: last.memory - before.memory,
+		Clusters:    r.Clusters,
+		Servers:     r.Servers,
+		Viewers:     r.Viewers,
+		Play:        r.Play,
+		For:         took.Round(time.Second),
+		P50:         c.lags.quantile(0.5),
+		P99:         c.lags.quantile(0.99),
+		Most:        time.Duration(c.lags.longest.Load()),
+		Frames:      float64(c.frames.Load()) / took.Seconds() / viewers,
+		Events:      float64(c.events.Load()) / took.Seconds() / viewers,
+		Gaps:        c.gaps.Load(),
+		Lost:        c.lost.Load(),
+		Held:        r.held,
+		Refused:     r.Clusters*r.Viewers - len(r.sockets),
+		Waited:      int(r.waited.Load()),
+		Known:       hasFirst && hasLast,
+		Processor:   time.Duration(float64(last.cpuTime-first.cpuTime) / took.Seconds()),
+		MemoryFirst: first.memory - before.memory,
+		MemoryLast:  last.memory - before.memory,
 	}, err
 }
 
@@ -213,7 +228,8 @@ func (r *run) openAll(ctx context.Context) error {
 		return fmt.Errorf("can't open any cluster: %w", r.firstErr)
 	}
 	if r.firstErr != nil {
-		r.Log(fmt.Sprintf("The server held %d of %d clusters, with %d viewers. First error: %v", r.held, r.Clusters, len(r.sockets), r.firstErr))
+		r.Log(fmt.Sprintf("The server held %d of %d clusters, with %d viewers. First error: %v",
+			r.held, r.Clusters, len(r.sockets), r.firstErr))
 	}
 	return nil
 }

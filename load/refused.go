@@ -29,5 +29,9 @@ func refused(response *http.Response) error {
 		text, _, _ = strings.Cut(title, "</title>")
 	}
 	seconds, _ := strconv.Atoi(response.Header.Get("Retry-After"))
-	return &refusedError{response.StatusCode, time.Duration(seconds) * time.Second, strings.Join(strings.Fields(text), " ")}
+	return &refusedError{
+		status:     response.StatusCode,
+		retryAfter: time.Duration(seconds) * time.Second,
+		text:       strings.Join(strings.Fields(text), " "),
+	}
 }

@@ -14,8 +14,10 @@ func WriteTable(w io.Writer, reports []Report) error {
 	for _, r := range reports {
 		processor, memory := "unknown", "unknown"
 		if r.Known {
-			processor = fmt.Sprintf("%.2f s, %.2f ms per cluster", r.Processor.Seconds(), milliseconds(r.Processor)/float64(r.held()))
-			memory = fmt.Sprintf("%d KiB, %d KiB after %v", r.MemoryFirst>>10/r.held(), r.MemoryLast>>10/r.held(), r.For)
+			processor = fmt.Sprintf("%.2f s, %.2f ms per cluster",
+				r.Processor.Seconds(), milliseconds(r.Processor)/float64(r.held()))
+			memory = fmt.Sprintf("%d KiB, %d KiB after %v",
+				r.MemoryFirst>>10/r.held(), r.MemoryLast>>10/r.held(), r.For)
 		}
 		text += fmt.Sprintf("| %d | %d | %d | %s | %.0f, %.0f, %.0f ms | %d | %d | %d, %d | %s | %s |\n",
 			r.held(), r.Servers, r.Viewers, r.Play,

@@ -63,7 +63,8 @@ func (n *Node) accept(e Entry, peer NodeID) {
 	n.traceAccepted(&e, before, peer, RuleAcceptPromised)
 }
 
-// follow recognizes the distinguished proposer of a ballot. While this server keeps hearing from that leader, it starts no ballot of its own (§2.4).
+// follow recognizes the distinguished proposer of a ballot. While this server keeps hearing from that leader, it starts
+// no ballot of its own (§2.4).
 func (n *Node) follow(leader NodeID, b Ballot) {
 	if b < n.promised {
 		return

@@ -6,20 +6,23 @@ import (
 	"raftplayground/raft"
 )
 
-// AppendDigest appends everything that determines the Node's future behaviour, in a fixed format for hashing. The time of the last input is
-// not included, because the next input brings its own.
+// AppendDigest appends everything that determines the Node's future behavior, in a fixed format for hashing. The time
+// of the last input is not included, because the next input brings its own.
 func (n *Node) AppendDigest(b []byte) []byte {
 	b = appendUints(n.AppendUntimedDigest(b), uint64(n.random), uint64(n.storage.handedOut), uint64(n.storage.done))
 	for _, t := range [...]raft.Alarm{n.electionTimer, n.heartbeatTimer} {
 		b = appendUints(b, uint64(t.Set), uint64(t.Deadline))
 	}
-	return appendUints(b, uint64(n.opt.ElectionTimeout[0]), uint64(n.opt.ElectionTimeout[1]), uint64(n.opt.Heartbeat), uint64(n.opt.MaxOpen), uint64(n.opt.Broken))
+	return appendUints(b, uint64(n.opt.ElectionTimeout[0]), uint64(n.opt.ElectionTimeout[1]),
+		uint64(n.opt.Heartbeat), uint64(n.opt.MaxOpen), uint64(n.opt.Broken))
 }
 
-// AppendUntimedDigest appends the state without time and randomness. Nodes with equal digests can develop in the same ways.
+// AppendUntimedDigest appends the state without time and randomness. Nodes with equal digests can develop in the same
+// ways.
 func (n *Node) AppendUntimedDigest(b []byte) []byte {
 	p, s := &n.proposer, &n.storage
-	b = appendUints(b, uint64(n.promised), uint64(n.chosen), uint64(n.handed), uint64(p.role), uint64(p.leader), uint64(p.ballot), uint64(p.next))
+	b = appendUints(b, uint64(n.promised), uint64(n.chosen), uint64(n.handed), uint64(p.role),
+		uint64(p.leader), uint64(p.ballot), uint64(p.next))
 	b = appendUints(b, uint64(len(n.slots)))
 	for i := range n.slots {
 		b = appendUints(n.slots[i].appendDigest(b), flag(n.slots[i].chosen))
@@ -43,7 +46,8 @@ func (n *Node) AppendUntimedDigest(b []byte) []byte {
 
 // AppendDigest appends the content of the message.
 func (m *Message) AppendDigest(b []byte) []byte {
-	b = appendUints(b, uint64(m.Kind), flag(m.OK), uint64(m.From), uint64(m.To), uint64(m.Ballot), uint64(m.Promised), uint64(m.Slot))
+	b = appendUints(b, uint64(m.Kind), flag(m.OK), uint64(m.From), uint64(m.To),
+		uint64(m.Ballot), uint64(m.Promised), uint64(m.Slot))
 	return appendEntries(b, m.Entries)
 }
 

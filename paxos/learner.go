@@ -25,8 +25,8 @@ func (n *Node) learn(e Entry, why Reason, peer NodeID, by []NodeID) {
 	}
 }
 
-// onChosen learns from the leader what is chosen. Of the slots up to m.Slot, those that this server has accepted with the leader's ballot
-// hold the chosen value, since there is one value for a ballot and a slot. It asks for the others.
+// onChosen learns from the leader what is chosen. Of the slots up to m.Slot, those that this server has accepted with
+// the leader's ballot hold the chosen value, since there is one value for a ballot and a slot. It asks for the others.
 func (n *Node) onChosen(m *Message) {
 	n.follow(m.From, m.Ballot)
 	before := n.chosen
@@ -41,13 +41,15 @@ func (n *Node) onChosen(m *Message) {
 		}
 		n.learn(next.Entry, ReasonAccepted, m.From, nil)
 	}
-	// After a full reply there may be more. A duplicate must not ask too, or it would start a second stream of requests.
+	// After a full reply there may be more. A duplicate must not ask too, or it would start a second stream of
+	// requests.
 	if len(m.Entries) == maxChosenPerReply && (n.chosen > before || n.opt.EagerCatchUp) {
 		n.send(&Message{Kind: Ask, To: m.From, Ballot: m.Ballot, Slot: n.chosen + 1})
 	}
 }
 
-// onAsk replies with the chosen values from m.Slot on. The reply leaves Slot at 0, because this server may no longer be the leader: values that the sender accepted with the old ballot may not have been chosen.
+// onAsk replies with the chosen values from m.Slot on. The reply leaves Slot at 0, because this server may no longer be
+// the leader: values that the sender accepted with the old ballot may not have been chosen.
 func (n *Node) onAsk(m *Message) {
 	var told []Entry
 	for s := m.Slot; s <= n.chosen && len(told) < maxChosenPerReply; s++ {

@@ -8,7 +8,8 @@ type MessageKind uint8
 const (
 	// Prepare asks for a promise for all slots from Slot on (phase 1a).
 	Prepare MessageKind = iota + 1
-	// Promise answers it (phase 1b). If OK, the sender accepts nothing below Ballot any more, and Entries are what it has accepted.
+	// Promise answers it (phase 1b). If OK, the sender accepts nothing below Ballot any more, and Entries are what it
+	// has accepted.
 	Promise
 	// Accept asks to accept the value in Entries for Slot (phase 2a).
 	Accept
@@ -33,8 +34,8 @@ func (k MessageKind) String() string {
 	return messageKindNames[k]
 }
 
-// Message is a message between two servers. Ballot is the proposer's, also in an answer. The entries are shared with the sender and must
-// not be modified.
+// Message is a message between two servers. Ballot is the proposer's, also in an answer. The entries are shared with
+// the sender and must not be modified.
 type Message struct {
 	Kind     MessageKind
 	OK       bool // Promise, Accepted

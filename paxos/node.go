@@ -9,7 +9,8 @@ import (
 	"raftplayground/raft/random"
 )
 
-// Node is a server. It is not safe for concurrent use. Its methods never block. Every input has the current time as a parameter.
+// Node is a server. It is not safe for concurrent use. Its methods never block. Every input has the current time as a
+// parameter.
 //
 // Invariants, as long as no rule has been broken:
 //   - promised never decreases, and no slot has a higher ballot.
@@ -57,8 +58,8 @@ type Config struct {
 	Tracer  Tracer // nil if nobody observes it
 }
 
-// Disk is the content of a server's disk. The zero value is an empty one. It does not say what is chosen: a server that starts again hears
-// that from the leader.
+// Disk is the content of a server's disk. The zero value is an empty one. It does not say what is chosen: a server that
+// starts again hears that from the leader.
 type Disk struct {
 	Promised Ballot
 	Accepted []Entry // by slot; one without a ballot is a gap
@@ -79,8 +80,13 @@ func New(cfg Config, found Disk, now Micros) (*Node, error) {
 		return nil, fmt.Errorf("paxos: %v is not one of the servers %v", cfg.ID, cfg.Servers)
 	}
 	n := &Node{
-		id: cfg.ID, servers: slices.Sorted(slices.Values(cfg.Servers)), opt: cfg.Options.withDefaults(), tracer: cfg.Tracer,
-		random: random.Source(cfg.Seed), now: now, promised: found.Promised,
+		id:             cfg.ID,
+		servers:        slices.Sorted(slices.Values(cfg.Servers)),
+		opt:            cfg.Options.withDefaults(),
+		tracer:         cfg.Tracer,
+		random:         random.Source(cfg.Seed),
+		now:            now,
+		promised:       found.Promised,
 		heartbeatTimer: raft.Alarm{Set: now, Deadline: raft.Never},
 	}
 	for _, e := range found.Accepted {
@@ -116,7 +122,8 @@ func (n *Node) Campaign(now Micros) {
 	}
 }
 
-// SetElectionTimer makes the election timer expire at deadline, or now if that has passed. It has no effect on a leader.
+// SetElectionTimer makes the election timer expire at deadline, or now if that has passed. It has no effect on a
+// leader.
 func (n *Node) SetElectionTimer(now, deadline Micros) {
 	n.advance(now)
 	if n.proposer.role != Leader {
@@ -132,8 +139,8 @@ func (n *Node) Beat(now Micros) {
 	}
 }
 
-// Propose proposes a command for the next free slot. The command may be lost: then another value is chosen for that slot. Propose fails
-// with ErrNotLeader or ErrFull. The Node keeps data, which must not be modified afterwards.
+// Propose proposes a command for the next free slot. The command may be lost: then another value is chosen for that
+// slot. Propose fails with ErrNotLeader or ErrFull. The Node keeps data, which must not be modified afterwards.
 func (n *Node) Propose(now Micros, kind EntryKind, data []byte) (Slot, Ballot, error) {
 	n.advance(now)
 	switch {
@@ -169,8 +176,8 @@ func (n *Node) Configure(now Micros, o Options) error {
 // ErrMessage means that no correct server can have sent a message.
 var ErrMessage = errors.New("paxos: invalid message")
 
-// Step handles a message from another server. It fails with ErrMessage, without any effect, if no correct server can have sent it. It does
-// not keep or modify the message.
+// Step handles a message from another server. It fails with ErrMessage, without any effect, if no correct server can
+// have sent it. It does not keep or modify the message.
 func (n *Node) Step(now Micros, m *Message) error {
 	n.advance(now)
 	if m.To != n.id || m.From == n.id || !slices.Contains(n.servers, m.From) || !m.isPossible() {
@@ -241,8 +248,8 @@ func (n *Node) stopTimer(t *raft.Alarm, name raft.Timer) {
 	}
 }
 
-// resetElectionTimer restarts the election timer with a random timeout, so that two proposers rarely get in each other's way (§2.4). leader
-// is the one whose message restarts it.
+// resetElectionTimer restarts the election timer with a random timeout, so that two proposers rarely get in each
+// other's way (§2.4). leader is the one whose message restarts it.
 func (n *Node) resetElectionTimer(leader NodeID) {
 	lo, hi := int64(n.opt.ElectionTimeout[0]), int64(n.opt.ElectionTimeout[1])
 	n.setTimer(&n.electionTimer, raft.ElectionTimer, Micros(n.random.Between(lo, hi)), leader)

@@ -36,7 +36,8 @@ type proposal struct {
 	repeated bool     // it was open at the last heartbeat
 }
 
-// prepare starts phase 1: it takes a ballot above all that this server knows, and asks everybody for a promise (phase 1a).
+// prepare starts phase 1: it takes a ballot above all that this server knows, and asks everybody for a promise (phase
+// 1a).
 func (n *Node) prepare(why Reason) {
 	n.traceElectionTimeout(why, RuleOneProposer)
 	b := BallotOf(max(n.promised, n.proposer.ballot).Round()+1, n.id)
@@ -77,7 +78,8 @@ func (n *Node) onPromise(m *Message) {
 	n.countPromise(m.From)
 }
 
-// refused handles the refusal of an acceptor that has promised a higher ballot. The proposer gives up, because it can win nothing (§2.2).
+// refused handles the refusal of an acceptor that has promised a higher ballot. The proposer gives up, because it can
+// win nothing (§2.2).
 func (n *Node) refused(m *Message) {
 	if m.Promised <= n.proposer.ballot {
 		return
@@ -101,7 +103,8 @@ func (n *Node) countPromise(from NodeID) {
 	}
 }
 
-// recordAccepted records a value that an acceptor has accepted. Of two values for a slot, it keeps the one with the higher ballot, which is the chosen value if there is one (P2c, §2.2).
+// recordAccepted records a value that an acceptor has accepted. Of two values for a slot, it keeps the one with the
+// higher ballot, which is the chosen value if there is one (P2c, §2.2).
 func (n *Node) recordAccepted(e Entry) {
 	p := &n.proposer
 	i, known := search(p.found, e.Slot)
@@ -113,8 +116,8 @@ func (n *Node) recordAccepted(e Entry) {
 	}
 }
 
-// lead starts phase 2. The new leader proposes again what it has found for slots that may be chosen, and fills the gaps between them, so
-// that what comes after them can be applied (§3).
+// lead starts phase 2. The new leader proposes again what it has found for slots that may be chosen, and fills the gaps
+// between them, so that what comes after them can be applied (§3).
 func (n *Node) lead() {
 	p := &n.proposer
 	found, promises := p.found, p.promises
@@ -189,8 +192,8 @@ func (n *Node) choose(o *proposal) {
 	}
 }
 
-// beat tells all others that there is a leader, and what is chosen. It repeats proposals that were open at the last heartbeat to those that
-// have not accepted them, because messages may be lost.
+// beat tells all others that there is a leader, and what is chosen. It repeats proposals that were open at the last
+// heartbeat to those that have not accepted them, because messages may be lost.
 func (n *Node) beat() {
 	p := &n.proposer
 	for _, to := range n.others() {

@@ -41,8 +41,9 @@ const (
 	rulesEnd
 )
 
-// rules has for each rule: its name on the wire; the section of "Paxos Made Simple" or, with the prefix L, of "Paxos Made Live"; what it
-// demands; what goes wrong without it; and the property that is then violated. A test of the search verifies the last two.
+// rules has for each rule: its name on the wire; the section of "Paxos Made Simple" or, with the prefix L, of "Paxos
+// Made Live"; what it demands; what goes wrong without it; and the property that is then violated. A test of the search
+// verifies the last two.
 var rules = [rulesEnd]struct{ name, section, sentence, without, protects string }{
 	RulePromiseHigher: {"promiseHigher", "§2.2",
 		"Only promise a ballot that is higher than any you've promised before.",
@@ -67,7 +68,8 @@ var rules = [rulesEnd]struct{ name, section, sentence, without, protects string 
 		"An older value that only a minority accepted can replace the chosen one.", "oneValueASlot"},
 	RuleMajorityAccepts: {"majorityAccepts", "§2.2",
 		"A value is chosen once a majority has accepted it in the same ballot.",
-		"The next proposer may not hear from anyone who accepted the value, and can get a different one chosen.", "oneValueASlot"},
+		"The next proposer may not hear from anyone who accepted the value, and can get a different one chosen.",
+		"oneValueASlot"},
 	RuleStaleAccepted: {"staleAccepted", "§2.2",
 		"Only count an Accepted reply toward the ballot that it was sent for.",
 		"A value can be treated as chosen when a majority has actually accepted a different one.", "oneValueASlot"},
@@ -110,7 +112,7 @@ func RuleNamed(name string) (Rule, bool) {
 	return NoRule, false
 }
 
-// String returns the rule's name on the wire, which is also its key in the catalogues.
+// String returns the rule's name on the wire, which is also its key in the catalogs.
 func (r Rule) String() string { return rules[r].name }
 
 // Section returns the section that states the rule.

@@ -77,7 +77,8 @@ func (n *Node) Status() Status {
 	return s
 }
 
-// Clone copies the Node, so that both can continue independently. The copy reports to the given tracer. The two share only immutable data.
+// Clone copies the Node, so that both can continue independently. The copy reports to the given tracer. The two share
+// only immutable data.
 func (n *Node) Clone(tracer Tracer) *Node {
 	c := *n
 	c.tracer, c.fact = tracer, Fact{}

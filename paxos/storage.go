@@ -6,7 +6,8 @@ import (
 	"raftplayground/raft"
 )
 
-// storage implements "stable storage" (§2.5): what an acceptor has promised or accepted is on disk before anybody hears of it.
+// storage implements "stable storage" (§2.5): what an acceptor has promised or accepted is on disk before anybody hears
+// of it.
 //
 // Invariants:
 //   - done <= handedOut, and writes has one element for each write after done.
@@ -32,8 +33,8 @@ type withheld struct {
 	m     Message
 }
 
-// Save is an atomic write: after a crash the disk holds all of it or nothing. Entries replace the log from From on, gaps included; 0: the log
-// does not change.
+// Save is an atomic write: after a crash the disk holds all of it or nothing. Entries replace the log from From on,
+// gaps included; 0: the log does not change.
 type Save struct {
 	Seq      raft.Seq
 	Promised Ballot
@@ -73,8 +74,8 @@ func (n *Node) save() *Save {
 	return save
 }
 
-// Persisted reports that all writes up to seq are on disk. Messages that waited for them are sent, and the server counts its own promise
-// and acceptances.
+// Persisted reports that all writes up to seq are on disk. Messages that waited for them are sent, and the server
+// counts its own promise and acceptances.
 func (n *Node) Persisted(now Micros, seq raft.Seq) {
 	n.advance(now)
 	s := &n.storage

@@ -14,9 +14,10 @@ const (
 	FactTimerStopped
 	// FactBallot: the server has promised Ballot, and From before it. Peer is the proposer.
 	FactBallot
-	// FactRole: the role has changed. FromRole, Role, Ballot, Peer, Reason; Servers are the promises of a new leader, of the Needed and of Voters.
+	// FactRole: the role has changed. FromRole, Role, Ballot, Peer, Reason; Servers are the promises of a new leader,
+	// of the Needed and of Voters.
 	FactRole
-	// FactFollow: the server recognises Peer as the distinguished proposer of Ballot.
+	// FactFollow: the server recognizes Peer as the distinguished proposer of Ballot.
 	FactFollow
 	// FactPromise: the server has decided on Peer's Prepare. OK, Ballot, Own (what it had promised).
 	FactPromise
@@ -24,11 +25,11 @@ const (
 	FactTally
 	// FactPropose: a leader has proposed Entry for Slot. Reason.
 	FactPropose
-	// FactAccept: the server has decided on Peer's Accept for Slot. OK, Ballot; Own is what it had accepted there, or, if it refuses, what
-	// it has promised. Entry if OK.
+	// FactAccept: the server has decided on Peer's Accept for Slot. OK, Ballot; Own is what it had accepted there, or,
+	// if it refuses, what it has promised. Entry if OK.
 	FactAccept
-	// FactChosen: the server knows that Entry is chosen for Slot. All slots up to Upto are. Reason; Servers that accepted it, Needed and Voters
-	// if it has counted them.
+	// FactChosen: the server knows that Entry is chosen for Slot. All slots up to Upto are. Reason; Servers that
+	// accepted it, Needed and Voters if it has counted them.
 	FactChosen
 	// FactIgnored: an answer from Peer to an earlier ballot was ignored. Message, Ballot, Own.
 	FactIgnored
@@ -82,8 +83,8 @@ type Fact struct {
 	Voters   int // all servers
 }
 
-// Tracer observes everything that a Node does, in order, while it happens. The Fact is only valid during the call. A Tracer must not call
-// the Node.
+// Tracer observes everything that a Node does, in order, while it happens. The Fact is only valid during the call. A
+// Tracer must not call the Node.
 type Tracer interface {
 	TracePaxos(*Fact)
 }

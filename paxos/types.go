@@ -15,8 +15,8 @@ type (
 // None means no server.
 const None = raft.None
 
-// Ballot is the number of a proposal. Each proposer has ballots of its own (§2.5): the last decimal digit is its server, the digits before
-// it are the round. Ballot 32 is the third round, of S2. 0 means no ballot.
+// Ballot is the number of a proposal. Each proposer has ballots of its own (§2.5): the last decimal digit is its
+// server, the digits before it are the round. Ballot 32 is the third round, of S2. 0 means no ballot.
 type Ballot uint64
 
 const perRound = 10
@@ -46,7 +46,8 @@ const (
 	NoOp
 )
 
-// Entry is a value with the slot for which, and the ballot with which, it was proposed. Its Data is immutable. Without a ballot it is a gap in the log.
+// Entry is a value with the slot for which, and the ballot with which, it was proposed. Its Data is immutable. Without
+// a ballot it is a gap in the log.
 type Entry struct {
 	Slot   Slot
 	Ballot Ballot
@@ -62,8 +63,8 @@ const (
 	Follower Role = iota
 	// Preparing has sent Prepare and waits for promises (phase 1).
 	Preparing
-	// Leader has the promises of a majority and proposes values (phase 2). It is the distinguished proposer, as far as it knows: several
-	// servers may believe that (§2.4).
+	// Leader has the promises of a majority and proposes values (phase 2). It is the distinguished proposer, as far as
+	// it knows: several servers may believe that (§2.4).
 	Leader
 )
 
@@ -73,7 +74,8 @@ func (r Role) String() string { return roleNames[r] }
 
 // Options configure a server.
 type Options struct {
-	// ElectionTimeout is the range of random times without a word from a leader after which a server prepares a ballot of its own.
+	// ElectionTimeout is the range of random times without a word from a leader after which a server prepares a ballot
+	// of its own.
 	ElectionTimeout [2]Micros
 	// Heartbeat is the interval at which a leader says what is chosen, and repeats proposals without an answer.
 	Heartbeat Micros
@@ -104,7 +106,8 @@ func (o Options) Validate() error {
 	case o.Heartbeat <= 0:
 		return fmt.Errorf("paxos: heartbeat interval is %d, but must be positive", o.Heartbeat)
 	case o.MaxOpen < 0:
-		return fmt.Errorf("paxos: the limit on open slots is %d, but must not be negative (0 selects the default)", o.MaxOpen)
+		return fmt.Errorf("paxos: the limit on open slots is %d, but must not be negative (0 selects the default)",
+			o.MaxOpen)
 	}
 	return nil
 }

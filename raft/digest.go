@@ -2,7 +2,7 @@ package raft
 
 import "encoding/binary"
 
-// AppendDigest appends everything that determines the Node's future behaviour, in a fixed format for hashing.
+// AppendDigest appends everything that determines the Node's future behavior, in a fixed format for hashing.
 // Nodes with equal digests and equal inputs behave the same. The time of the last input is not included,
 // because the next input brings its own. So a refused input does not change the digest. NewestSnapshot is not
 // included either: it only counts where a snapshot is half sent.
@@ -29,7 +29,8 @@ func (n *Node) AppendDigest(b []byte) []byte {
 		b = appendUints(b, uint64(r.id), uint64(r.from), uint64(r.index), uint64(r.round), uint64(r.stage))
 	}
 	d := &n.disk
-	b = appendUints(b, uint64(d.handedOut), uint64(d.done), flag(d.hardState)|uint64(d.votesUntil()-d.done)<<1, flag(d.snapshot), uint64(d.from), uint64(d.lastIndex), uint64(len(d.writes)))
+	b = appendUints(b, uint64(d.handedOut), uint64(d.done), flag(d.hardState)|uint64(d.votesUntil()-d.done)<<1,
+		flag(d.snapshot), uint64(d.from), uint64(d.lastIndex), uint64(len(d.writes)))
 	for _, w := range d.writes {
 		b = appendUints(b, uint64(w.seq), uint64(w.last))
 	}
@@ -74,7 +75,8 @@ func (n *Node) appendCatchUpState(b []byte) []byte {
 
 func (o *Options) appendDigest(b []byte) []byte {
 	return appendUints(b, uint64(o.ElectionTimeout[0]), uint64(o.ElectionTimeout[1]), uint64(o.Heartbeat),
-		flag(o.PreVote), flag(o.CheckQuorum), flag(o.LeaderLease), uint64(o.ClockDrift), flag(o.ManualLeave)|flag(o.EmptyHeartbeats)<<1,
+		flag(o.PreVote), flag(o.CheckQuorum), flag(o.LeaderLease), uint64(o.ClockDrift),
+		flag(o.ManualLeave)|flag(o.EmptyHeartbeats)<<1,
 		uint64(o.MaxEntriesPerAppend), uint64(o.MaxInFlight), uint64(o.MaxUncommitted), uint64(o.SnapshotChunk),
 		o.Broken[0], o.Broken[1])
 }
@@ -90,7 +92,8 @@ func (s *Snapshot) AppendDigest(b []byte) []byte {
 
 // AppendDigest appends the message in a fixed format.
 func (m *Message) AppendDigest(b []byte) []byte {
-	b = appendUints(b, uint64(m.Kind), flag(m.Success), flag(m.Transfer), flag(m.Done), uint64(m.From), uint64(m.To), uint64(m.Term),
+	b = appendUints(b, uint64(m.Kind), flag(m.Success), flag(m.Transfer),
+		flag(m.Done), uint64(m.From), uint64(m.To), uint64(m.Term),
 		uint64(m.Index), uint64(m.LogTerm), uint64(m.Hint), uint64(m.Commit), uint64(m.Round), uint64(m.Read), m.Offset)
 	b = appendBytes(b, m.Data)
 	if m.Conf != nil {

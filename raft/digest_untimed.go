@@ -1,7 +1,7 @@
 package raft
 
 // AppendUntimedDigest is like AppendDigest, but without time and randomness: it omits clocks, timers, the
-// random source, and counters such as rounds and write numbers. It is for exploring all possible behaviours,
+// random source, and counters such as rounds and write numbers. It is for exploring all possible behaviors,
 // where a timer may expire at any moment. Reads and leases depend on rounds and clocks, so they are not
 // included.
 func (n *Node) AppendUntimedDigest(b []byte) []byte {
@@ -16,14 +16,16 @@ func (n *Node) AppendUntimedDigest(b []byte) []byte {
 	in := &n.follower.incoming
 	b = appendBytes(appendUints(b, uint64(in.at.index), uint64(in.at.term)), in.data)
 	b = appendIDs(appendIDs(b, n.candidate.granted), n.candidate.refused)
-	b = appendUints(b, uint64(len(n.leader.peers)), flag(n.leader.voter), flag(n.leader.outgoing), uint64(n.leader.transfer.to), flag(n.leader.transfer.sent))
+	b = appendUints(b, uint64(len(n.leader.peers)), flag(n.leader.voter), flag(n.leader.outgoing),
+		uint64(n.leader.transfer.to), flag(n.leader.transfer.sent))
 	for _, p := range n.leader.peers {
 		b = appendUints(b, uint64(p.id), uint64(p.next), uint64(p.match), uint64(p.state), flag(p.waiting),
 			p.offset, uint64(p.sending), flag(p.heard))
 	}
 	b = n.appendCatchUpState(b)
 	d := &n.disk
-	b = appendUints(b, flag(d.hardState)|uint64(d.votesUntil()-d.done)<<1, flag(d.snapshot), uint64(d.from), uint64(d.lastIndex), uint64(len(d.writes)))
+	b = appendUints(b, flag(d.hardState)|uint64(d.votesUntil()-d.done)<<1, flag(d.snapshot),
+		uint64(d.from), uint64(d.lastIndex), uint64(len(d.writes)))
 	for _, w := range d.writes {
 		b = appendUints(b, uint64(w.seq-d.done), uint64(w.last))
 	}

@@ -33,7 +33,8 @@ var (
 	// ErrConfChanged means that another configuration is in force than the change starts from.
 	ErrConfChanged = errors.New("raft: the change is not based on the current configuration")
 	// ErrConfEarly means that the leader has not committed an entry of its own term yet. Retry later.
-	ErrConfEarly = errors.New("raft: the leader must commit an entry in its current term before changing the configuration")
+	ErrConfEarly = errors.New(
+		"raft: the leader must commit an entry in its current term before changing the configuration")
 	// ErrConfPending means that an earlier change of the configuration is not complete. Retry later.
 	ErrConfPending = errors.New("raft: the previous configuration change is still in progress")
 	// ErrJoint is the kind that waiting does not help: a committed joint configuration waits for LeaveJoint. ChangeConf

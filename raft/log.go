@@ -132,7 +132,8 @@ func (l *raftLog) restore(found *Restored) error {
 		before = position{e.Index, e.Term}
 	}
 	if before.term > currentTerm && !found.AnyTerms {
-		return fmt.Errorf("%w: entry %d has term %d, above the current term %d", ErrDisk, before.index, before.term, currentTerm)
+		return fmt.Errorf("%w: entry %d has term %d, above the current term %d",
+			ErrDisk, before.index, before.term, currentTerm)
 	}
 	l.entries = es[:len(es):len(es)]
 	return nil

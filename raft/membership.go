@@ -181,7 +181,9 @@ func (n *Node) confsAppended(es []Entry) {
 // confsTruncated drops the configurations whose entries are removed.
 func (n *Node) confsTruncated(from Index) {
 	before := len(n.confs)
-	n.confs = slices.DeleteFunc(n.confs, func(c loggedConf) bool { return c.index >= from && c.index > n.SnapshotIndex() })
+	n.confs = slices.DeleteFunc(n.confs, func(c loggedConf) bool {
+		return c.index >= from && c.index > n.SnapshotIndex()
+	})
 	if len(n.confs) != before {
 		n.applyConf()
 	}

@@ -1,6 +1,7 @@
 package raft
 
-// ProposeNoOp is like Propose for an entry without a command. It costs the same messages and disk writes as any other entry.
+// ProposeNoOp is like Propose for an entry without a command. It costs the same messages and disk writes as any other
+// entry.
 func (n *Node) ProposeNoOp(now Micros) error {
 	n.advance(now)
 	switch {

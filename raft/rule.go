@@ -126,7 +126,7 @@ func Rules() []Rule {
 	return all
 }
 
-// String returns the rule's name on the wire, which is also its key in the catalogues.
+// String returns the rule's name on the wire, which is also its key in the catalogs.
 func (r Rule) String() string {
 	if r < rulesEnd {
 		return rules[r].name
@@ -163,7 +163,8 @@ func (r Rule) Without() string {
 	return strings.TrimSuffix(without, ".") + " (" + inWords(property) + ")."
 }
 
-// Breakable reports whether servers act differently if the rule is turned off. The other rules only name a step of the algorithm.
+// Breakable reports whether servers act differently if the rule is turned off. The other rules only name a step of the
+// algorithm.
 func (r Rule) Breakable() bool {
 	switch r {
 	case RuleElectionTimeout, RuleStartElection, RuleElectionAgain, RuleLeaderSeen, RulePreVote,

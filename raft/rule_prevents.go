@@ -19,7 +19,8 @@ func (r Rule) Prevents(property string) bool {
 	return slices.Contains(fallen, property)
 }
 
-// earlierViolations are properties that are violated before the protected one, in the schedules found by package search.
+// earlierViolations are properties that are violated before the protected one, in the schedules found by package
+// search.
 var earlierViolations = map[Rule][]string{
 	RuleVoteOncePerTerm:     {"termNeverFalls", "voteOnce", "durableBeforeReply"},
 	RuleKeepVoteInTerm:      {"termNeverFalls", "voteOnce"},

@@ -36,7 +36,7 @@ func (e *Entry) Same(f *Entry) bool {
 }
 
 // ShareLog makes the Node use the memory of another log for equal entries: see SharedEntries. It is for
-// long-lived clones and does not change the Node's behaviour.
+// long-lived clones and does not change the Node's behavior.
 func (n *Node) ShareLog(held []Entry) {
 	n.log.entries = SharedEntries(n.log.entries, held)
 	for i := range n.outbox.messages {

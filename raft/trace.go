@@ -18,7 +18,7 @@ const (
 	// FactRole: the role has changed. FromRole, Role, Term, Peer, Reason; Servers are the votes of an elected
 	// leader.
 	FactRole
-	// FactFollow: the server recognises Peer as the leader of Term.
+	// FactFollow: the server recognizes Peer as the leader of Term.
 	FactFollow
 	// FactVote: the server has decided on Peer's vote request. Granted, Reason, VotedFor, the last position of
 	// the candidate (Index, LogTerm) and of the server (OwnIndex, OwnTerm).

@@ -232,7 +232,8 @@ func (n *Node) traceTimeoutNowReceived(leader NodeID, rule Rule) {
 	})
 }
 
-// votersAmong returns the servers that are voters, in either half of a joint configuration. A candidate that is being removed also votes for itself, but that vote does not count (dissertation §4.2.2).
+// votersAmong returns the servers that are voters, in either half of a joint configuration. A candidate that is being
+// removed also votes for itself, but that vote does not count (dissertation §4.2.2).
 func (n *Node) votersAmong(ids []NodeID) []NodeID {
 	outside := func(id NodeID) bool { return !n.conf.IsVoter(id) }
 	if !slices.ContainsFunc(ids, outside) {
@@ -250,7 +251,8 @@ func hasDuplicates(ids []NodeID) bool {
 	return false
 }
 
-// majorities returns how far the servers in agree are from a majority of the voters and, in a joint configuration, of the outgoing voters (§6).
+// majorities returns how far the servers in agree are from a majority of the voters and, in a joint configuration, of
+// the outgoing voters (§6).
 func (n *Node) majorities(agree []NodeID) (incoming, outgoing Majority) {
 	incoming = Majority{Needed: quorum.Majority(len(n.conf.Voters)), Voters: len(n.conf.Voters)}
 	if n.conf.Joint() {

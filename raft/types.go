@@ -116,6 +116,6 @@ type Restored struct {
 type ReadID uint64
 
 // Round is the number of a leader's round of AppendEntries, starting at 1 in each of its terms. Followers
-// repeat it in their replies, which confirms that they still recognised the leader when they received that
+// repeat it in their replies, which confirms that they still recognized the leader when they received that
 // round.
 type Round uint64

@@ -10,9 +10,9 @@ import (
 	"raftplayground/internal/budget"
 )
 
-// admission enforces the limits on sessions, viewers and replays. When the session limit is reached, it evicts a session
-// without viewers. So only watched sessions can fill a server, and one address can't take more than its own limit. Stored
-// sessions may exceed the limits by a margin: see priority.go.
+// admission enforces the limits on sessions, viewers and replays. When the session limit is reached, it evicts a
+// session without viewers. So only watched sessions can fill a server, and one address can't take more than its own
+// limit. Stored sessions may exceed the limits by a margin: see priority.go.
 type admission struct {
 	limits   Limits
 	log      *slog.Logger
@@ -88,7 +88,8 @@ func (ad *admission) acquireSession(address string, c claim) error {
 	}
 }
 
-// tryAcquireSession reserves a free slot, fails, or returns a function that evicts a session. The caller then tries again.
+// tryAcquireSession reserves a free slot, fails, or returns a function that evicts a session. The caller then tries
+// again.
 func (ad *admission) tryAcquireSession(address string, c claim) (makeRoom func(), err error) {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
@@ -155,7 +156,8 @@ func (ad *admission) releaseSession(address string) {
 func (ad *admission) journalLimitError() error {
 	ad.mu.Lock()
 	defer ad.mu.Unlock()
-	return &LimitError{LimitJournals, ad.limits.Journals, nextExpiry(ad.registry, ad.limits.IdleExpiry, ad.sessionRetry.wait())}
+	retryAfter := nextExpiry(ad.registry, ad.limits.IdleExpiry, ad.sessionRetry.wait())
+	return &LimitError{LimitJournals, ad.limits.Journals, retryAfter}
 }
 
 // acquireViewer counts a viewer. An onlooker whom it displaces still counts until their connection has closed.
@@ -212,7 +214,8 @@ func (ad *admission) releaseViewer() {
 func (ad *admission) acquireReplay(ctx context.Context) (release func(), err error) {
 	switch err := ad.replays.AcquireWithin(ctx, retryReplays); {
 	case errors.Is(err, budget.ErrBusy):
-		ad.warnOf(LimitReplays, ad.limits.Replays, ad.limits.Replays) // full slots only matter once a request has timed out
+		// Full slots only matter once a request has timed out.
+		ad.warnOf(LimitReplays, ad.limits.Replays, ad.limits.Replays)
 		return nil, &LimitError{LimitReplays, ad.limits.Replays, retryReplays}
 	case err != nil:
 		return nil, err

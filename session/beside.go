@@ -12,8 +12,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// sideBySide streams the session's run under the other consensus algorithm: the same seed, faults and writes, at the same
-// times. It exists while someone is watching it, and follows the session's cluster tick by tick.
+// sideBySide streams the session's run under the other consensus algorithm: the same seed, faults and writes, at the
+// same times. It exists while someone is watching it, and follows the session's cluster tick by tick.
 type sideBySide struct {
 	// playback returns what the session's own viewers know about its clock.
 	playback func() playback
@@ -66,8 +66,8 @@ func (b *sideBySide) show(o *otherRun, now raft.Micros) {
 	}
 }
 
-// follow advances the other run to the session's present and updates its viewers. Work that doesn't fit into one tick is
-// done in the background.
+// follow advances the other run to the session's present and updates its viewers. Work that doesn't fit into one tick
+// is done in the background.
 func (b *sideBySide) follow(own ownRun) {
 	switch {
 	case b.follows != own.epoch || !b.isBehind() && !b.run.leadsTo(own): // the session has moved to another moment
@@ -100,7 +100,8 @@ func (b *sideBySide) follow(own ownRun) {
 // maxBesideEvents is the most events that BesideEvents returns: as many as a page keeps.
 const maxBesideEvents = 50_000
 
-// BesideEvents returns the events of the other algorithm's run after seq `after`, one per line. It fails with ErrTooLong if there are too many to keep.
+// BesideEvents returns the events of the other algorithm's run after seq `after`, one per line. It fails with
+// ErrTooLong if there are too many to keep.
 func (s *Session) BesideEvents(ctx context.Context, after uint64) ([]byte, error) {
 	run, _, err := s.Beside(ctx)
 	if err != nil {
@@ -189,8 +190,8 @@ func (b *sideBySide) remove(sub *Subscriber) (last bool) {
 	return len(b.subs) == 0
 }
 
-// SubscribeBeside adds a viewer of the same run under the other consensus algorithm. It has the session's clock, and can't act. It fails as
-// Subscribe does, or with ErrNoBeside.
+// SubscribeBeside adds a viewer of the same run under the other consensus algorithm. It has the session's clock, and
+// can't act. It fails as Subscribe does, or with ErrNoBeside.
 func (s *Session) SubscribeBeside(ctx context.Context) (*Subscriber, error) {
 	if err := s.live.manager.admission.acquireViewer(creating); err != nil {
 		return nil, err

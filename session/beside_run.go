@@ -35,8 +35,8 @@ func (a *actor) followBeside() {
 	}
 }
 
-// otherRun is a session's run under the other consensus algorithm. It can be advanced with or without the session's lock,
-// and can continue after it has run out of budget.
+// otherRun is a session's run under the other consensus algorithm. It can be advanced with or without the session's
+// lock, and can continue after it has run out of budget.
 type otherRun struct {
 	cluster   *sim.Cluster
 	actions   []sim.Action // those that were possible here
@@ -120,9 +120,9 @@ func (o *otherRun) runUntil(at raft.Micros) error {
 	return nil
 }
 
-// withOtherRun simulates the other run up to the session's present, and calls f under the session's lock. All but the last
-// few milliseconds of the work are done outside the lock, in a slot and within the budget of ctx. If reuse is set and
-// viewers are already watching the other run, f gets theirs.
+// withOtherRun simulates the other run up to the session's present, and calls f under the session's lock. All but the
+// last few milliseconds of the work are done outside the lock, in a slot and within the budget of ctx. If reuse is set
+// and viewers are already watching the other run, f gets theirs.
 func (s *Session) withOtherRun(ctx context.Context, reuse bool, f func(*actor, *otherRun) error) error {
 	var other *otherRun
 	for {

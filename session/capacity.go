@@ -19,8 +19,8 @@ func (m *Manager) Capacity() (near []Shortage, err error) {
 	return near, m.checkNewcomer()
 }
 
-// checkNewcomer asks every part that can refuse a new visitor, and logs when a limit begins or ceases to keep visitors out.
-// Readiness, metrics and the log all come from here.
+// checkNewcomer asks every part that can refuse a new visitor, and logs when a limit begins or ceases to keep visitors
+// out. Readiness, metrics and the log all come from here.
 func (m *Manager) checkNewcomer() error {
 	err := cmp.Or(m.admission.checkCapacity(), m.memory.check(), m.store.Check())
 	if err == nil && refuseCutOff(m.owners) != nil {
@@ -34,7 +34,8 @@ func (m *Manager) checkNewcomer() error {
 	return err
 }
 
-// noteArrival updates the log if the result of Create contradicts it, because a server may have no monitoring that calls Capacity.
+// noteArrival updates the log if the result of Create contradicts it, because a server may have no monitoring that
+// calls Capacity.
 func (m *Manager) noteArrival(err error) {
 	if _, refused := errors.AsType[*LimitError](err); refused != m.rejecting.Load() {
 		_ = m.checkNewcomer() // the visitor already has an answer
@@ -47,7 +48,8 @@ func (m *Manager) noteReturn(name string, err error) {
 		total := m.counts.refusedResumes.Add(1)
 		m.refusingResumes.Do(func() {
 			m.log.Warn("a limit is reached; refusing to reopen a cluster",
-				"limit", string(limit.Limit), "session", journal.Short(name), "total", total, "cure", hints[limit.Limit])
+				"limit", string(limit.Limit), "session", journal.Short(name),
+				"total", total, "cure", hints[limit.Limit])
 		})
 	}
 }

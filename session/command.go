@@ -35,7 +35,8 @@ const (
 
 // Commands lists the names of all commands.
 func Commands() []string {
-	return append(sim.Verbs(), doPlay, doPause, doSpeed, doPace, doStep, doStepBack, doUndo, doSeek, doJump, doBranch, doSwitch, doLesson, doRun, doRewind, doCard)
+	return append(sim.Verbs(), doPlay, doPause, doSpeed, doPace, doStep, doStepBack, doUndo, doSeek,
+		doJump, doBranch, doSwitch, doLesson, doRun, doRewind, doCard)
 }
 
 // The range of `speed`, in cluster seconds per wall second, and its initial value: about one heartbeat per second, slow
@@ -76,7 +77,7 @@ type command struct {
 	scouted // for the commands in scouts
 }
 
-// parseCommand is strict: it refuses a command with any unknown or invalid field, so that a misspelt field is noticed
+// parseCommand is strict: it refuses a command with any unknown or invalid field, so that a misspelled field is noticed
 // at once. With a refusal it returns the command's id, if that could be read.
 func parseCommand(raw []byte) (command, *sim.Refusal) {
 	fields, refusal := decodeObject(raw)
@@ -105,7 +106,8 @@ func parseCommand(raw []byte) (command, *sim.Refusal) {
 		}
 		x, ok := fields["x"]
 		if !ok {
-			return cmd, badCommand(`"speed" needs "x", the simulated seconds per real second, from %v to %v`, MinSpeed, MaxSpeed)
+			return cmd, badCommand(`"speed" needs "x", the simulated seconds per real second, from %v to %v`,
+				MinSpeed, MaxSpeed)
 		}
 		if err := json.Unmarshal(x, &cmd.speed); err != nil || cmd.speed < MinSpeed || cmd.speed > MaxSpeed {
 			return cmd, badCommand(`"x" must be a number from %v to %v, not %.40s`, MinSpeed, MaxSpeed, x)
@@ -201,8 +203,8 @@ func (cmd *command) parseMove(fields map[string]json.RawMessage) *sim.Refusal {
 func decodeObject(raw []byte) (map[string]json.RawMessage, *sim.Refusal) {
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	refuse := func(what string) (map[string]json.RawMessage, *sim.Refusal) {
-		return nil, badCommand(`a command must be a single JSON object such as {"id":1,"do":"crash","server":"S2"}: %s at byte %d`,
-			what, decoder.InputOffset())
+		return nil, badCommand(`a command must be a single JSON object such as {"id":1,"do":"crash","server":"S2"}: `+
+			`%s at byte %d`, what, decoder.InputOffset())
 	}
 	if open, err := decoder.Token(); err != nil {
 		return refuse(syntaxOf(err))

@@ -143,7 +143,8 @@ func (s *instance) unload(ok bool) {
 		if m.store.Durable() || m.ctx.Err() == nil {
 			a.suspend()
 		}
-		m.log.Info("session ended", "session", s, "rests", a.persistence.stored(), "events", a.seq(), "branches", len(a.playback().branches))
+		m.log.Info("session ended", "session", s, "rests", a.persistence.stored(),
+			"events", a.seq(), "branches", len(a.playback().branches))
 	})
 	s.disown()
 }

@@ -56,9 +56,13 @@ func (c *counters) reply(r Reply) Reply {
 func (m *Manager) Figures() Figures {
 	_, full := m.Capacity()
 	f := Figures{
-		Newcomers: full == nil,
-		Commands:  m.counts.commands.Load(), Refused: m.counts.refused.Read(), Streams: m.counts.streams.Read(),
-		Panics: m.counts.panics.Load(), Lateness: m.overload.lags.Read(), RefusedResumes: m.counts.refusedResumes.Load(),
+		Newcomers:      full == nil,
+		Commands:       m.counts.commands.Load(),
+		Refused:        m.counts.refused.Read(),
+		Streams:        m.counts.streams.Read(),
+		Panics:         m.counts.panics.Load(),
+		Lateness:       m.overload.lags.Read(),
+		RefusedResumes: m.counts.refusedResumes.Load(),
 	}
 	f.Resting = m.store.Count()
 	f.Viewers = m.admission.viewerCount()

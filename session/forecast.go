@@ -9,12 +9,12 @@ import (
 )
 
 // The simulation is deterministic, so the server knows what a cluster will do next. Viewers that opt in receive one
-// forecast every three seconds, with the coming events and speeds, instead of a frame for each event. A command cancels the rest of
-// the forecast.
+// forecast every three seconds, with the coming events and speeds, instead of a frame for each event. A command cancels
+// the rest of the forecast.
 const (
 	forecastTime = 4500 * time.Millisecond // how far ahead a forecast reaches
-	// forecastMargin is how long before its end a forecast is extended. It covers network and server lag, above all a garbage
-	// collection on a full server, which delays ticks by up to a second.
+	// forecastMargin is how long before its end a forecast is extended. It covers network and server lag, above all a
+	// garbage collection on a full server, which delays ticks by up to a second.
 	forecastMargin    = 1500 * time.Millisecond
 	maxForecastEvents = 2048                                  // per frame
 	minForecastTime   = forecastMargin + 400*time.Millisecond // a forecast that is shorter isn't worth sending
@@ -66,8 +66,9 @@ func (fc *forecaster) nextTick(predictable bool) time.Time {
 
 // extend starts or continues the forecast, and reports whether there is one.
 func (fc *forecaster) extend(present *sim.Cluster, predictable bool) bool {
-	// A late tick gets a shorter forecast, so that the next tick stays on schedule. Otherwise, the clusters that one pause
-	// of the server has delayed would keep ticking in a burst, and each further pause would add more clusters to it.
+	// A late tick gets a shorter forecast, so that the next tick stays on schedule. Otherwise, the clusters that one
+	// pause of the server has delayed would keep ticking in a burst, and each further pause would add more clusters to
+	// it.
 	var late time.Duration
 	if fc.current != nil {
 		late = min(max(0, time.Since(fc.current.end)+forecastMargin), maxCatchUp)

@@ -88,7 +88,8 @@ func (c chunk) each(yield func(event []byte) error) error {
 	return nil
 }
 
-// historyBytes is the minimum size of the recent events that a session keeps. They serve viewers that reconnect quickly, and a new page that asks for the events that it missed.
+// historyBytes is the minimum size of the recent events that a session keeps. They serve viewers that reconnect
+// quickly, and a new page that asks for the events that it missed.
 const historyBytes = 2 << 10
 
 // history keeps the last events of a session, in whole chunks. Older ones are replayed.

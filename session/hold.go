@@ -9,8 +9,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// At Auto speed, the picture almost stops after a turning point, so that a viewer can see it and read the card's line about
-// it. That line has about 14 words, at 250 ms each.
+// At Auto speed, the picture almost stops after a turning point, so that a viewer can see it and read the card's line
+// about it. That line has about 14 words, at 250 ms each.
 const (
 	holdTime = 3500 * time.Millisecond
 	// holdShare is the cluster time that passes meanwhile, as a share of a typical message's flight.

@@ -29,7 +29,14 @@ type instance struct {
 }
 
 func newInstance(m *Manager, name, address string) *instance {
-	return &instance{name: name, address: address, manager: m, began: time.Now(), lock: newLock(), scouting: make(budget.Slots, 1)}
+	return &instance{
+		name:     name,
+		address:  address,
+		manager:  m,
+		began:    time.Now(),
+		lock:     newLock(),
+		scouting: make(budget.Slots, 1),
+	}
 }
 
 // LogValue keeps the IDs out of the logs.
@@ -211,7 +218,8 @@ func (s *instance) finishLoading() {
 
 // logResumed reports how long it took until a stored session could execute commands.
 func (s *instance) logResumed(events uint64, branches int) {
-	s.manager.log.Info("session resumed", "session", s, "events", events, "branches", branches, "took", time.Since(s.began))
+	s.manager.log.Info("session resumed", "session", s, "events", events,
+		"branches", branches, "took", time.Since(s.began))
 }
 
 // guard calls f and reports whether it returned normally. A panic in the simulation ends this session, not the process.
@@ -219,7 +227,8 @@ func (s *instance) guard(f func()) (ok bool) {
 	defer func() {
 		if fault := recover(); fault != nil {
 			s.manager.counts.panics.Add(1)
-			s.manager.log.Error("session ended by a panic", "session", s, "fault", fault, "stack", string(debug.Stack()))
+			s.manager.log.Error("session ended by a panic",
+				"session", s, "fault", fault, "stack", string(debug.Stack()))
 		}
 	}()
 	f()

@@ -8,8 +8,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// maxInlineKeyframe is the estimated size in bytes up to which a keyframe is encoded under the session's lock. That takes
-// about a millisecond.
+// maxInlineKeyframe is the estimated size in bytes up to which a keyframe is encoded under the session's lock. That
+// takes about a millisecond.
 const maxInlineKeyframe = 128 << 10
 
 // keyframe is a frame with the whole state of a cluster. A large one is encoded from a copy of the cluster by the first

@@ -10,8 +10,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// A new viewer of a playing cluster can start from an earlier keyframe, if at most this much has been sent since. Both limits are
-// well below those of a viewer's queue, so a viewer that has fallen behind is never taken back in time.
+// A new viewer of a playing cluster can start from an earlier keyframe, if at most this much has been sent since. Both
+// limits are well below those of a viewer's queue, so a viewer that has fallen behind is never taken back in time.
 const (
 	maxFramesSince = maxQueuedFrames / 4
 	maxBytesSince  = maxQueuedBytes / 4
@@ -52,8 +52,8 @@ func (l *latestKeyframe) follow(events []byte) {
 	k.since = append(k.since, queued{frame: events})
 }
 
-// framesToPresent returns a keyframe no older than the event seq, and any events that have followed it. No two viewers of a playing
-// cluster arrive at the same moment, so without those events each would need a large keyframe of its own.
+// framesToPresent returns a keyframe no older than the event seq, and any events that have followed it. No two viewers
+// of a playing cluster arrive at the same moment, so without those events each would need a large keyframe of its own.
 func (a *actor) framesToPresent(seq uint64) []queued {
 	if k := a.viewers.latest.frame.Value(); k != nil && k.isLarge() && k.seq >= seq && a.running() {
 		return append([]queued{{keyframe: k}}, k.since...)
@@ -86,8 +86,9 @@ func (k *keyframe) removeReceiver(quota *budget.Quota) {
 	}
 }
 
-// beginReceiving counts a large keyframe against the server's quota, because slow viewers can each be at another moment. If there
-// is no room, it drops the keyframe and returns false after a while, and the viewer catches up with a later one.
+// beginReceiving counts a large keyframe against the server's quota, because slow viewers can each be at another
+// moment. If there is no room, it drops the keyframe and returns false after a while, and the viewer catches up with a
+// later one.
 func (s *Subscriber) beginReceiving(ctx context.Context, k *keyframe) bool {
 	if k == nil || !k.isLarge() {
 		return true

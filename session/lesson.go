@@ -42,7 +42,8 @@ func knownGoals(l *lesson.Lesson, reached map[string][]string) map[string][]stri
 	return known
 }
 
-// lessonWith returns the lesson with this name or, if the step has moved, the lesson that has it now. It returns nil if there is none.
+// lessonWith returns the lesson with this name or, if the step has moved, the lesson that has it now. It returns nil if
+// there is none.
 func (m *Manager) lessonWith(name, step string) *lesson.Lesson {
 	if m.lessons == nil {
 		return nil
@@ -55,14 +56,17 @@ func (m *Manager) lessonWith(name, step string) *lesson.Lesson {
 }
 
 // openLesson returns the run that leads to the beginning of a step, or of the lesson if the step is empty.
-func (m *Manager) openLesson(ctx context.Context, r Request) (l *lesson.Lesson, step *lesson.Step, run sim.Scenario, err error) {
+func (m *Manager) openLesson(
+	ctx context.Context, r Request,
+) (l *lesson.Lesson, step *lesson.Step, run sim.Scenario, err error) {
 	l = m.lessonWith(r.Lesson, r.Step)
 	if l == nil {
 		return nil, nil, run, fmt.Errorf("%w: unknown lesson %.40q", ErrInvalid, r.Lesson)
 	}
 	name, id := l.Name, r.Step
 	if l.Trace != nil {
-		return nil, nil, run, fmt.Errorf("%w: lesson %q uses a recorded trace instead of a cluster; open /lessons/%[2]s", ErrInvalid, name)
+		return nil, nil, run, fmt.Errorf("%w: lesson %q uses a recorded trace instead of a cluster; "+
+			"open /lessons/%[2]s", ErrInvalid, name)
 	}
 	l = l.WithSeeds(r.Seeds)
 	step = l.Steps[0]
@@ -76,7 +80,8 @@ func (m *Manager) openLesson(ctx context.Context, r Request) (l *lesson.Lesson, 
 	return l, step, run, lessonError(err)
 }
 
-// lessonBudget returns the context for simulating the start of a lesson. The caller must call release when that is done.
+// lessonBudget returns the context for simulating the start of a lesson. The caller must call release when that is
+// done.
 func (m *Manager) lessonBudget(r Request) (ctx context.Context, release func()) {
 	ctx = budget.With(cmp.Or(r.Context, context.Background()), budget.Request)
 	return ctx, budget.From(ctx).AcquireIfLong(m.resuming)
@@ -129,7 +134,8 @@ func (m *Manager) buildLesson(r Request) (*Session, *actor, error) {
 	return s, a, nil
 }
 
-// runUntil is Timeline.RunUntil, but stops when ctx ends. It charges nothing, because it repeats a run that fit into the budget.
+// runUntil is Timeline.RunUntil, but stops when ctx ends. It charges nothing, because it repeats a run that fit into
+// the budget.
 func runUntil(ctx context.Context, t *timeline.Timeline, at raft.Micros) error {
 	for next, ok := t.Next(); ok && next <= at; next, ok = t.Next() {
 		if err := cmp.Or(ctx.Err(), t.Turn()); err != nil {

@@ -12,10 +12,12 @@ type Shortage struct {
 // IsNear reports whether at least nine tenths of the limit are used.
 func (s Shortage) IsNear() bool { return isNear(s.Used, s.Max) }
 
-// Warning logs that a limit is nearly reached, and logs it again only after usage has dropped below 80%. The zero value is ready to use. It is not safe for concurrent use.
+// Warning logs that a limit is nearly reached, and logs it again only after usage has dropped below 80%. The zero value
+// is ready to use. It is not safe for concurrent use.
 type Warning struct{ logged bool }
 
-// Update logs the warning if it is due. hint tells an operator what to do, and attrs are log attributes that say whose limit it is.
+// Update logs the warning if it is due. hint tells an operator what to do, and attrs are log attributes that say whose
+// limit it is.
 func (w *Warning) Update(log *slog.Logger, s Shortage, hint string, attrs ...any) {
 	switch {
 	case s.IsNear() && !w.logged:
@@ -29,14 +31,18 @@ func (w *Warning) Update(log *slog.Logger, s Shortage, hint string, attrs ...any
 
 // hints tell an operator what to do about a limit.
 var hints = map[Limit]string{
-	LimitSessions:           "raise -max-sessions if you have enough memory, or add a server",
-	LimitSessionsPerAddress: "raise -max-sessions-per-address if many users share this address, or add the address to -trusted-proxies if it is a proxy",
-	LimitViewers:            "raise -max-viewers (and the open file limit, if that is lower), or add a server",
-	LimitViewersPerSession:  "raise -max-viewers-per-session, or share the cluster as a class, because students don't count toward this limit",
-	LimitReplays:            "raise -max-replays if you have spare CPUs; a request timed out waiting to replay a long history",
-	LimitMemory:             "give the server more memory, or add a server",
-	LimitBusy:               "give the server more CPUs, or add a server",
-	LimitJournals:           "no action is needed, because the least recently used clusters are deleted automatically; raise -max-kept to store more",
+	LimitSessions: "raise -max-sessions if you have enough memory, or add a server",
+	LimitSessionsPerAddress: "raise -max-sessions-per-address if many users share this address, " +
+		"or add the address to -trusted-proxies if it is a proxy",
+	LimitViewers: "raise -max-viewers (and the open file limit, if that is lower), or add a server",
+	LimitViewersPerSession: "raise -max-viewers-per-session, or share the cluster as a class, " +
+		"because students don't count toward this limit",
+	LimitReplays: "raise -max-replays if you have spare CPUs; " +
+		"a request timed out waiting to replay a long history",
+	LimitMemory: "give the server more memory, or add a server",
+	LimitBusy:   "give the server more CPUs, or add a server",
+	LimitJournals: "no action is needed, " +
+		"because the least recently used clusters are deleted automatically; raise -max-kept to store more",
 }
 
 // isNear reports whether at least nine tenths of a limit are used.

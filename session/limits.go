@@ -28,8 +28,8 @@ type Limits struct {
 	ScenarioEvents     int           // of a scenario that a user submits: it is replayed at once
 	PastBytes          int           // per session, approximately; above it the past gets coarser, then shorter
 
-	// Memory is how many bytes the whole process may use. It bounds all clusters, stores, caches and responses. Unlike in the
-	// other fields, 0 means unknown, and 2 GiB are assumed.
+	// Memory is how many bytes the whole process may use. It bounds all clusters, stores, caches and responses. Unlike
+	// in the other fields, 0 means unknown, and 2 GiB are assumed.
 	Memory int64
 }
 
@@ -64,25 +64,29 @@ func DefaultLimits() Limits {
 }
 
 const (
-	// clusterBytes is about what an ordinary cluster takes after a day of classes, with a checkpoint every 1<<17 events.
+	// clusterBytes is about what an ordinary cluster takes after a day of classes, with a checkpoint every 1<<17
+	// events.
 	clusterBytes = 160 << 10
 	// clustersPerProcessor is how many playing clusters a processor can keep on time, with a good margin.
 	clustersPerProcessor = 2500
 )
 
-// LimitsFor returns the limits for a server with the given bytes of memory and number of CPUs. If the memory is unknown, it returns DefaultLimits.
+// LimitsFor returns the limits for a server with the given bytes of memory and number of CPUs. If the memory is
+// unknown, it returns DefaultLimits.
 func LimitsFor(memory int64, processors int) Limits {
 	l := DefaultLimits()
 	if memory <= 0 {
 		return l
 	}
 	l.Memory = memory
-	l.Sessions = max(100, min(int(budget.Memory(memory).Clusters()/clusterBytes), processors*clustersPerProcessor, 20_000))
+	byMemory := int(budget.Memory(memory).Clusters() / clusterBytes)
+	byCPU := processors * clustersPerProcessor
+	l.Sessions = max(100, min(byMemory, byCPU, 20_000))
 	l.SessionsPerAddress, l.Viewers = l.Sessions/2, l.Sessions*5/2
 	return l
 }
 
-// Limit names the limit that was exceeded. The values are stable: the catalogues have a sentence for each.
+// Limit names the limit that was exceeded. The values are stable: the catalogs have a sentence for each.
 type Limit string
 
 // The limits that apply before a session handles a command.

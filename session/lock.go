@@ -17,7 +17,12 @@ type lock struct {
 }
 
 func newLock() lock {
-	return lock{held: make(chan struct{}, 1), readers: make(chan struct{}, 1), ended: make(chan struct{}), endedBy: ErrEnded}
+	return lock{
+		held:    make(chan struct{}, 1),
+		readers: make(chan struct{}, 1),
+		ended:   make(chan struct{}),
+		endedBy: ErrEnded,
+	}
 }
 
 // acquire takes the lock. It returns ErrEnded if the session has ended.

@@ -76,7 +76,8 @@ func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
 	s := newInstance(m, name, address)
 	defer func() {
 		if fault := recover(); fault != nil {
-			m.log.Error("panic while resuming a session", "session", journal.Short(name), "fault", fault, "stack", string(debug.Stack()))
+			m.log.Error("panic while resuming a session",
+				"session", journal.Short(name), "fault", fault, "stack", string(debug.Stack()))
 			err = fmt.Errorf("resuming a session: %v", fault)
 		}
 		if err != nil {

@@ -102,13 +102,15 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 // Limits returns the limits that the manager was created with.
 func (m *Manager) Limits() Limits { return m.limits }
 
-// NewPool returns a queue for another kind of long job, which shares the server's CPU limit with the sessions' own jobs.
+// NewPool returns a queue for another kind of long job, which shares the server's CPU limit with the sessions' own
+// jobs.
 func (m *Manager) NewPool() *budget.Pool { return m.cpu.NewPool() }
 
 // Close ends all sessions and waits for that until ctx ends.
 func (m *Manager) Close(ctx context.Context) error {
 	m.Drain()
-	// List the sessions first: once the context is canceled, a lookup or an eviction unregisters a session without ending it.
+	// List the sessions first: once the context is canceled, a lookup or an eviction unregisters a session without
+	// ending it.
 	live := slices.Collect(m.registry.all)
 	m.cancel()
 	for _, s := range live {

@@ -29,9 +29,9 @@ type threshold struct {
 	largerThan int64 // smaller clusters are exempt from denies
 }
 
-// thresholds give up what can be recomputed before they refuse anything. Large clusters are refused early, which leaves the rest
-// to ordinary ones. Stored clusters are refused last, well after growth has stopped, so that all that were loaded fit again after
-// a restart. docs/operating/request-limits.md repeats this table.
+// thresholds give up what can be recomputed before they refuse anything. Large clusters are refused early, which leaves
+// the rest to ordinary ones. Stored clusters are refused last, well after growth has stopped, so that all that were
+// loaded fit again after a restart. docs/operating/request-limits.md repeats this table.
 var thresholds = []threshold{
 	{sixteenths: 10, spacing: 1 << 16, denies: creating, largerThan: largeCluster}, // reclaim also starts here
 	{sixteenths: 12, denies: growing, largerThan: largeCluster},
@@ -73,8 +73,8 @@ func (cm *clusterMemory) shortage() Shortage {
 	return Shortage{LimitMemory, int(cm.used.Load() >> 20), int(cm.limit >> 20)}
 }
 
-// check returns what admit would return for an ordinary cluster. It doesn't wait for memory to be reclaimed, which watch does
-// within reclaimEvery.
+// check returns what admit would return for an ordinary cluster. It doesn't wait for memory to be reclaimed, which
+// watch does within reclaimEvery.
 func (cm *clusterMemory) check() error {
 	if cm.used.Load() > cm.ceiling(creating, 0) {
 		return cm.limitError()
@@ -136,7 +136,11 @@ func (a *actor) refuseGrowth(cmd *command) *sim.Refusal {
 	if a.manager.memory.mayGrow(bytes) {
 		return nil
 	}
-	return &sim.Refusal{Code: string(LimitMemory), Reason: "the server has too little memory for this large cluster to grow; you can still go back, or try again later"}
+	return &sim.Refusal{
+		Code: string(LimitMemory),
+		Reason: "the server has too little memory for this large cluster to grow; " +
+			"you can still go back, or try again later",
+	}
 }
 
 // extendsRun reports whether a command can add events or actions to what is recorded.

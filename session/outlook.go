@@ -174,8 +174,8 @@ const (
 	weightElection               // it belongs to an election that can be won
 )
 
-// weigh starts from whether a message is routine, and adds what only the cluster's state can tell: a heartbeat matters if
-// a read waits for it, and an election doesn't if the candidate can't win.
+// weigh starts from whether a message is routine, and adds what only the cluster's state can tell: a heartbeat matters
+// if a read waits for it, and an election doesn't if the candidate can't win.
 func (o *outlook) weigh(m *sim.Message) weight {
 	to, server := m.To.Node()
 	if m.Dies != "" || server && !o.servers[to].running {
@@ -215,7 +215,8 @@ func candidateOf(m *sim.Message) (id raft.NodeID, ok bool) {
 
 // confirmsRead reports whether a read is waiting for this heartbeat or reply.
 func (o *outlook) confirmsRead(m *raft.Message) bool {
-	return m.Kind == raft.AppendEntries && o.servers[m.From].hasPendingRead || m.Kind == raft.AppendEntriesReply && o.servers[m.To].hasPendingRead
+	return m.Kind == raft.AppendEntries && o.servers[m.From].hasPendingRead ||
+		m.Kind == raft.AppendEntriesReply && o.servers[m.To].hasPendingRead
 }
 
 // matchIndex returns the leader's match index for the sender of a reply. A server that is no longer the leader learns

@@ -20,8 +20,8 @@ const (
 	retryBusy  = 10 * time.Second
 )
 
-// Starting a cluster costs as much CPU time as playing one for about 15 seconds, so a rush of visitors can overload a server
-// that has room for all of them. New sessions therefore wait while the playing ones begin to lag.
+// Starting a cluster costs as much CPU time as playing one for about 15 seconds, so a rush of visitors can overload a
+// server that has room for all of them. New sessions therefore wait while the playing ones begin to lag.
 const (
 	earlyLag         = maxLag / 8      // a tick with more lag holds back new sessions
 	admissionDelay   = maxLag / 2      // for this long
@@ -74,15 +74,16 @@ func (d *overloadDetector) count(lag time.Duration) (changed bool) {
 	return changed
 }
 
-// overloaded reports the result of the last window. An old result doesn't count, because the clusters have stopped since.
+// overloaded reports the result of the last window. An old result doesn't count, because the clusters have stopped
+// since.
 func (d *overloadDetector) overloaded() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.behind && time.Since(d.windowStart) < 3*lagWindow
 }
 
-// awaitTurn delays a new session until the playing ones are on time. It returns early if the server is overloaded, so that
-// admission can refuse the session at once.
+// awaitTurn delays a new session until the playing ones are on time. It returns early if the server is overloaded, so
+// that admission can refuse the session at once.
 func (d *overloadDetector) awaitTurn(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxAdmissionWait)
 	defer cancel()

@@ -7,7 +7,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Owners decides which process owns a session when several replicas share a store. Without Owners, this process owns all sessions.
+// Owners decides which process owns a session when several replicas share a store. Without Owners, this process owns
+// all sessions.
 type Owners interface {
 	// Own makes this process the owner of a name until release is called. It fails if another process has it.
 	Own(ctx context.Context, name string) (release func(), err error)
@@ -25,8 +26,8 @@ const CodeCutOff = "cutOff"
 // errLost ends a session that another process has by now.
 var errLost = errors.New("another replica owns the session")
 
-// Share makes the manager use its sessions only while it owns their names, which are those of OwnedByID. It must be called
-// before KeepIn and before the first session is created.
+// Share makes the manager use its sessions only while it owns their names, which are those of OwnedByID. It must be
+// called before KeepIn and before the first session is created.
 func (m *Manager) Share(owners Owners) {
 	m.owners = owners
 	owners.OnLost(m.lose)
@@ -88,5 +89,8 @@ func refuseCutOff(owners Owners) *sim.Refusal {
 	if owners == nil || owners.InTouch() {
 		return nil
 	}
-	return &sim.Refusal{Code: CodeCutOff, Reason: "this server can't reach its storage, so the command did not take effect; try again in a moment"}
+	return &sim.Refusal{
+		Code:   CodeCutOff,
+		Reason: "this server can't reach its storage, so the command did not take effect; try again in a moment",
+	}
 }

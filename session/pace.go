@@ -8,7 +8,9 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Automatic pacing shows votes and entries slowly enough to follow each message, and the time between them quickly. How long things take in cluster time depends on the cluster's settings. These constants are how long they should take in wall time.
+// Automatic pacing shows votes and entries slowly enough to follow each message, and the time between them quickly. How
+// long things take in cluster time depends on the cluster's settings. These constants are how long they should take in
+// wall time.
 const (
 	messageTime    = time.Second             // a typical message that changes something
 	maxMessageTime = 1500 * time.Millisecond // the slowest such message
@@ -26,13 +28,15 @@ const (
 	introVoteGapTime   = 600 * time.Millisecond  // from one vote's arrival to the next
 )
 
-// timeoutEnd is the last part of an election timeout, in multiples of a typical message's latency. It takes as much wall time as one message, so that viewers see the timer run out.
+// timeoutEnd is the last part of an election timeout, in multiples of a typical message's latency. It takes as much
+// wall time as one message, so that viewers see the timer run out.
 const timeoutEnd = 1.75
 
 // introTimeoutEnd slows that part further for a new visitor, who has a lot to read before the first election.
 const introTimeoutEnd = timeoutEnd / 3
 
-// minVoteGap is the shortest time between two votes that is still stretched to introVoteGapTime. This is the only case in which paceOf returns less than MinSpeed.
+// minVoteGap is the shortest time between two votes that is still stretched to introVoteGapTime. This is the only case
+// in which paceOf returns less than MinSpeed.
 const minVoteGap raft.Micros = 200
 
 // paceTargets are the wall times that each kind of message should take.
@@ -43,10 +47,16 @@ type paceTargets struct {
 
 var (
 	usualPace = paceTargets{message: messageTime, vote: messageTime, heartbeat: heartbeatTime, timeoutEnd: timeoutEnd}
-	introPace = paceTargets{message: introMessageTime, vote: introVoteTime, heartbeat: introHeartbeatTime, timeoutEnd: introTimeoutEnd}
+	introPace = paceTargets{
+		message:    introMessageTime,
+		vote:       introVoteTime,
+		heartbeat:  introHeartbeatTime,
+		timeoutEnd: introTimeoutEnd,
+	}
 )
 
-// paceOf returns the speed that suits what is happening in a cluster. It applies until the returned time, or until the next event. For a new visitor, everything up to the first committed write is slower.
+// paceOf returns the speed that suits what is happening in a cluster. It applies until the returned time, or until the
+// next event. For a new visitor, everything up to the first committed write is slower.
 func paceOf(c *sim.Cluster, visit bool) (speed float64, until raft.Micros) {
 	o := newOutlook(c)
 	defer o.release()
@@ -136,7 +146,9 @@ func (s slowdown) begins(speed float64) raft.Micros {
 	return s.at - raft.Micros((speed-s.to)*float64(brakeTime/time.Microsecond))
 }
 
-// typicalLatency returns the geometric mean of a link's shortest and longest latency. The result is raised if the slowest message would otherwise take more than maxMessageTime. own is the latency of one particular message, which may exceed the link's, or 0.
+// typicalLatency returns the geometric mean of a link's shortest and longest latency. The result is raised if the
+// slowest message would otherwise take more than maxMessageTime. own is the latency of one particular message, which
+// may exceed the link's, or 0.
 func typicalLatency(link *sim.Network, own raft.Micros) float64 {
 	shortest, longest := float64(link.Latency), float64(link.Latency+link.Jitter)
 	return max(math.Sqrt(shortest*longest), max(longest, float64(own))*float64(messageTime)/float64(maxMessageTime))

@@ -61,7 +61,10 @@ func (p *persistence) refusal(err error) *sim.Refusal {
 		p.lose(err)
 		return &sim.Refusal{Code: CodeGone, Reason: "this session has moved to another server; reload the page"}
 	}
-	return &sim.Refusal{Code: CodeNotSaved, Reason: "the server can't save commands right now, so this command did not take effect; try again"}
+	return &sim.Refusal{
+		Code:   CodeNotSaved,
+		Reason: "the server can't save commands right now, so this command did not take effect; try again",
+	}
 }
 
 // note stores a position and goals without waiting for the disk, and reports whether that succeeded.

@@ -6,13 +6,14 @@ import (
 	"raftplayground/session/persist"
 )
 
-// This file decides who comes first at a limit. After a restart or a dropped connection, people must get back to their work even if
-// newcomers were faster:
+// This file decides who comes first at a limit. After a restart or a dropped connection, people must get back to their
+// work even if newcomers were faster:
 //
-//   - A stored cluster may exceed the limits on memory and on clusters by a margin. It also resumes on an overloaded server, because
-//     it is paused.
-//   - Beyond the margin for clusters, one with work takes the place of an onlooker: a visitor who has only played and paused. So does
-//     its first viewer at the limit on viewers, which has no margin because it follows from the open file limit.
+//   - A stored cluster may exceed the limits on memory and on clusters by a margin. It also resumes on an overloaded
+//     server, because it is paused.
+//   - Beyond that margin, a cluster with work replaces that of an onlooker: a visitor who has only played and paused.
+//   - The limit on viewers has no margin, because it follows from the open file limit. At that limit, the first viewer
+//     of a cluster with work replaces an onlooker.
 
 // A claim is a reason for a cluster to take more of a limit.
 type claim int
@@ -43,7 +44,8 @@ func (s *instance) viewerClaim() claim {
 	return creating
 }
 
-// admitReturn reserves a slot for a session that isn't in memory. It only asks the store once a newcomer would be refused.
+// admitReturn reserves a slot for a session that isn't in memory. It only asks the store once a newcomer would be
+// refused.
 func (m *Manager) admitReturn(name, address string) error {
 	err := m.admission.acquireSession(address, creating)
 	if _, limited := err.(*LimitError); !limited || m.loads.AcquireWithin(context.Background(), retryBusy) != nil {
@@ -80,8 +82,8 @@ func (a *actor) hasWork() bool {
 	return a.persistence.hasWork
 }
 
-// displaceable returns the session that a claim can evict although it has a viewer: the latest onlooker of an address or, if address
-// is empty, of anyone. It returns nil if there is none.
+// displaceable returns the session that a claim can evict although it has a viewer: the latest onlooker of an address
+// or, if address is empty, of anyone. It returns nil if there is none.
 func (c claim) displaceable(sessions *registry, address string) (latest *instance) {
 	if c != returning {
 		return nil
@@ -95,7 +97,8 @@ func (c claim) displaceable(sessions *registry, address string) (latest *instanc
 	return latest
 }
 
-// displace suspends an onlooker's session, unless they have started work in the meantime. Their page keeps reconnecting.
+// displace suspends an onlooker's session, unless they have started work in the meantime. Their page keeps
+// reconnecting.
 func (s *instance) displace() {
 	stays := false
 	_ = s.peek(s.manager.ctx, func(a *actor) error { // it may have ended already

@@ -23,8 +23,8 @@ func (cm *clusterMemory) reclaimSoon() {
 	}
 }
 
-// watch reclaims memory for as long as it is short. Viewers can leave at any time, and the server must then recover without
-// another request.
+// watch reclaims memory for as long as it is short. Viewers can leave at any time, and the server must then recover
+// without another request.
 func (cm *clusterMemory) watch() {
 	for short := true; short; {
 		cm.reclaim(cm.firstThreshold())
@@ -62,8 +62,8 @@ func (cm *clusterMemory) thinAll(target int64, spacing uint64) {
 		func(s *instance, a *actor) { s.size.thin(cm, a, spacing) })
 }
 
-// largestFirst calls free for the eligible clusters until all fit into target bytes. It skips those that are busy: they may be
-// waiting for storage, and they thin their own checkpoints when they are done.
+// largestFirst calls free for the eligible clusters until all fit into target bytes. It skips those that are busy: they
+// may be waiting for storage, and they thin their own checkpoints when they are done.
 func (cm *clusterMemory) largestFirst(target int64, eligible func(*instance) bool, free func(*instance, *actor)) {
 	if cm.used.Load() <= target {
 		return
@@ -88,7 +88,8 @@ func (cm *clusterMemory) largestFirst(target int64, eligible func(*instance) boo
 
 func isUnused(s *instance) bool {
 	commandWaits := len(s.lock.first) > 0 // for the replay
-	return !s.activity.watched.Load() && !commandWaits && time.Since(time.Unix(0, s.activity.lastCall.Load())) >= justUsed
+	lastCall := time.Unix(0, s.activity.lastCall.Load())
+	return !s.activity.watched.Load() && !commandWaits && time.Since(lastCall) >= justUsed
 }
 
 func (cm *clusterMemory) suspend(s *instance, a *actor) {
@@ -128,8 +129,8 @@ type caches struct {
 	dropped time.Time
 }
 
-// OnLowMemory registers functions that empty caches. The manager calls them before it suspends or refuses a cluster for lack of
-// memory. They must not call the manager.
+// OnLowMemory registers functions that empty caches. The manager calls them before it suspends or refuses a cluster for
+// lack of memory. They must not call the manager.
 func (m *Manager) OnLowMemory(drops ...func()) {
 	c := &m.memory.caches
 	c.mu.Lock()

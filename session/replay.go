@@ -29,7 +29,9 @@ func (s *Session) Events(ctx context.Context, branch timeline.ID, after uint64, 
 var errEnough = errors.New("enough events")
 
 // EventsUpTo is like Events, but stops after `limit` events unless limit is 0.
-func (s *Session) EventsUpTo(ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error) error {
+func (s *Session) EventsUpTo(
+	ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error,
+) error {
 	left := limit
 	err := s.events(ctx, branch, after, limit, func(event []byte) error {
 		if err := yield(event); err != nil || limit == 0 {
@@ -50,10 +52,13 @@ func (s *Session) EventsUpTo(ctx context.Context, branch timeline.ID, after, lim
 // encodedEvent is the typical cost of replaying and encoding an event.
 const encodedEvent = budget.Event + 4
 
-// shortRunEvents is how many events are replayed without a slot. A new page asks for them, and shouldn't wait behind long exports.
+// shortRunEvents is how many events are replayed without a slot. A new page asks for them, and shouldn't wait behind
+// long exports.
 const shortRunEvents = 256
 
-func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error) error {
+func (s *Session) events(
+	ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error,
+) error {
 	var kept []chunk
 	var young bool
 	var run *timeline.Replay
@@ -222,10 +227,19 @@ func (a *actor) replay(branch timeline.ID, after uint64) (*timeline.Replay, erro
 	return a.timeline.Replay(branch, after, true)
 }
 
-// Run replays a run from its beginning on the caller's goroutine, up to and including cluster time `at`. timeline.Now means the moment shown on Present, and the end of any other branch.
+// Run replays a run from its beginning on the caller's goroutine, up to and including cluster time `at`. timeline.Now
+// means the moment shown on Present, and the end of any other branch.
 //
-// begin gets the run's configuration and returns an observer, whose events are only valid during each call. end gets the final cluster while the replay slot is still held, so it must not block. Run returns the error of end, and otherwise fails as Events does.
-func (s *Session) Run(ctx context.Context, branch timeline.ID, at raft.Micros, begin func(sim.Config) func(*sim.Event), end func(*sim.Cluster) error) error {
+// begin gets the run's configuration and returns an observer, whose events are only valid during each call. end gets
+// the final cluster while the replay slot is still held, so it must not block. Run returns the error of end, and
+// otherwise fails as Events does.
+func (s *Session) Run(
+	ctx context.Context,
+	branch timeline.ID,
+	at raft.Micros,
+	begin func(sim.Config) func(*sim.Event),
+	end func(*sim.Cluster) error,
+) error {
 	var moment *timeline.Moment
 	err := s.live.read(ctx, func(a *actor) (err error) {
 		a.advanceAndFlush()
@@ -248,9 +262,11 @@ func (s *Session) Run(ctx context.Context, branch timeline.ID, at raft.Micros, b
 }
 
 // Excerpt prepares the replay of a range of the run that ends at `at`, as in Run, and passes it to f. f runs on the
-// caller's goroutine and holds a replay slot, so it must not block. Excerpt returns the error of f, and otherwise fails as
-// Events does.
-func (s *Session) Excerpt(ctx context.Context, branch timeline.ID, at raft.Micros, part timeline.Range, f func(*timeline.Excerpt) error) error {
+// caller's goroutine and holds a replay slot, so it must not block. Excerpt returns the error of f, and otherwise fails
+// as Events does.
+func (s *Session) Excerpt(
+	ctx context.Context, branch timeline.ID, at raft.Micros, part timeline.Range, f func(*timeline.Excerpt) error,
+) error {
 	var excerpt *timeline.Excerpt
 	err := s.live.read(ctx, func(a *actor) (err error) {
 		a.advanceAndFlush()
@@ -263,8 +279,8 @@ func (s *Session) Excerpt(ctx context.Context, branch timeline.ID, at raft.Micro
 	return s.InSlot(ctx, func() error { return f(excerpt) })
 }
 
-// InSlot calls f in a replay slot, for work on a copy of the run. It returns the error of f, and otherwise fails as Events
-// does.
+// InSlot calls f in a replay slot, for work on a copy of the run. It returns the error of f, and otherwise fails as
+// Events does.
 func (s *Session) InSlot(ctx context.Context, f func() error) error {
 	release, err := s.live.manager.admission.acquireReplay(ctx)
 	if err != nil {

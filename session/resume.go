@@ -56,9 +56,11 @@ type storedRun struct {
 	lesson *lesson.Lesson // nil if the lesson no longer exists
 }
 
-// replayStored replays a journal until ctx ends. Stored runs must always open, so there is no limit on the work. Instead,
-// a long replay gives up its slot at intervals, and can't hold up the others.
-func (m *Manager) replayStored(ctx context.Context, journal persist.Session, observe func(*sim.Event)) (storedRun, error) {
+// replayStored replays a journal until ctx ends. Stored runs must always open, so there is no limit on the work.
+// Instead, a long replay gives up its slot at intervals, and can't hold up the others.
+func (m *Manager) replayStored(
+	ctx context.Context, journal persist.Session, observe func(*sim.Event),
+) (storedRun, error) {
 	ctx, release, err := m.resuming.Share(ctx)
 	if err != nil {
 		return storedRun{}, err
@@ -88,7 +90,9 @@ type backgroundReplay struct {
 	err    error
 }
 
-func (m *Manager) replayInBackground(journal persist.Session, events uint64, observe func(*sim.Event)) *backgroundReplay {
+func (m *Manager) replayInBackground(
+	journal persist.Session, events uint64, observe func(*sim.Event),
+) *backgroundReplay {
 	ctx, cancel := context.WithCancel(m.ctx)
 	queued, hurry := context.WithCancel(ctx)
 	r := &backgroundReplay{done: make(chan struct{}), cancel: cancel, hurry: hurry}

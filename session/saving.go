@@ -15,7 +15,13 @@ import (
 //   - A keyframe, once a minute and when the session is suspended (saveKeyframe).
 
 func (a *actor) savepoint() savepoint {
-	return savepoint{Mark: a.position(), timeline: timeline.NewSavepoint(a.timeline), playing: a.clock.playing, branches: a.timeline.Count(), unsavedGoals: len(a.progress.unsavedGoals())}
+	return savepoint{
+		Mark:         a.position(),
+		timeline:     timeline.NewSavepoint(a.timeline),
+		playing:      a.clock.playing,
+		branches:     a.timeline.Count(),
+		unsavedGoals: len(a.progress.unsavedGoals()),
+	}
 }
 
 // commit stores the effect of a command: its action, if it has one, and its changes to the tree of branches. A command
@@ -65,7 +71,14 @@ func (a *actor) rollBack(was savepoint, action *sim.Action) {
 // position returns the session's current branch, time and speed.
 func (a *actor) position() persist.Mark {
 	t, c := a.timeline, &a.clock
-	return persist.Mark{Branch: t.Current(), Position: t.Position(), End: t.End(), Speed: c.scale.speed, Pace: c.pace.on, Fresh: c.autoplay}
+	return persist.Mark{
+		Branch:   t.Current(),
+		Position: t.Position(),
+		End:      t.End(),
+		Speed:    c.scale.speed,
+		Pace:     c.pace.on,
+		Fresh:    c.autoplay,
+	}
 }
 
 // resumePosition returns the position to store. If another replica takes over a playing cluster, its clock should start
@@ -117,7 +130,12 @@ func (a *actor) saveIfDue() {
 
 func (a *actor) saveKeyframe() {
 	shown := a.playback()
-	view := persist.View{From: shown.from, Branches: shown.branches, RestartReason: shown.restartReason, Lesson: shown.lesson}
+	view := persist.View{
+		From:          shown.from,
+		Branches:      shown.branches,
+		RestartReason: shown.restartReason,
+		Lesson:        shown.lesson,
+	}
 	a.persistence.journal.Save(a.resumePosition(), a.timeline.Cluster(), view)
 }
 

@@ -62,7 +62,9 @@ func (m *Manager) buildScenario(r Request) (*Session, *actor, error) {
 }
 
 // replayScenario replays a scenario. Concurrent replays are limited, so it may have to wait.
-func (m *Manager) replayScenario(ctx context.Context, run sim.Scenario, observe func(*sim.Event)) (t *timeline.Timeline, err error) {
+func (m *Manager) replayScenario(
+	ctx context.Context, run sim.Scenario, observe func(*sim.Event),
+) (t *timeline.Timeline, err error) {
 	defer func() { // a panic of the simulation is reported as an error of this run
 		if fault := recover(); fault != nil {
 			m.log.Error("panic while replaying a scenario", "fault", fault, "stack", string(debug.Stack()))
@@ -78,7 +80,8 @@ func (m *Manager) replayScenario(ctx context.Context, run sim.Scenario, observe 
 		// An operator who allows longer scenarios gets a budget to match.
 		work := max(budget.Request, budget.Units(m.limits.ScenarioEvents)*(budget.Request/defaultScenarioEvents))
 		maxEvents := uint64(m.limits.ScenarioEvents)
-		t, err = timeline.FollowContext(budget.With(ctx, work), run, maxEvents, m.limits.timeline(), observe, checkers()...)
+		t, err = timeline.FollowContext(budget.With(ctx, work), run, maxEvents,
+			m.limits.timeline(), observe, checkers()...)
 	}
 	if err != nil && ctx.Err() != nil {
 		return nil, context.Cause(ctx)

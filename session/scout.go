@@ -14,13 +14,15 @@ import (
 // CodeOverBudget refuses a command that would simulate more than one command may.
 const CodeOverBudget = "overBudget"
 
-// scouts has the commands that move to another moment. A scout simulates the move outside the session's lock and within a
-// budget. A function returns nil if there is nothing to simulate. All other commands must be listed as short in
+// scouts has the commands that move to another moment. A scout simulates the move outside the session's lock and within
+// a budget. A function returns nil if there is nothing to simulate. All other commands must be listed as short in
 // TestEveryCommandIsShortOrScouted.
 var scouts = map[string]func(*timeline.Timeline, *command) *timeline.Scout{
 	doStepBack: func(t *timeline.Timeline, _ *command) *timeline.Scout { return timeline.ScoutStepBack(t) },
-	doUndo:     func(t *timeline.Timeline, cmd *command) *timeline.Scout { return timeline.ScoutUndoLast(t, cmd.count) },
-	doSeek:     func(t *timeline.Timeline, cmd *command) *timeline.Scout { return timeline.ScoutSeek(t, cmd.at) },
+	doUndo: func(t *timeline.Timeline, cmd *command) *timeline.Scout {
+		return timeline.ScoutUndoLast(t, cmd.count)
+	},
+	doSeek: func(t *timeline.Timeline, cmd *command) *timeline.Scout { return timeline.ScoutSeek(t, cmd.at) },
 	doJump: func(t *timeline.Timeline, cmd *command) *timeline.Scout {
 		return timeline.ScoutJump(t, cmd.mark, cmd.back)
 	},
@@ -46,7 +48,8 @@ type scouted struct {
 // scoutCost is charged for each stale scout, so that a command gives up if other commands keep invalidating its scouts.
 const scoutCost = budget.Request / 100
 
-// execute runs a command. It passes the reply to send before it releases the lock, so the reply follows the command's events.
+// execute runs a command. It passes the reply to send before it releases the lock, so the reply follows the command's
+// events.
 func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) error {
 	if scouts[cmd.do] != nil {
 		ctx = budget.With(ctx, budget.Request)
@@ -86,7 +89,8 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 	}
 }
 
-// plan creates a scout for a move command, unless the command has a valid one. It reports whether the scout needs to run.
+// plan creates a scout for a move command, unless the command has a valid one. It reports whether the scout needs to
+// run.
 func (a *actor) plan(cmd *command) bool {
 	prepare := scouts[cmd.do]
 	if cmd.scout != nil && cmd.scout.Stale(a.timeline) {
@@ -112,7 +116,8 @@ func (s *Session) runScout(ctx context.Context, scout *timeline.Scout) (err erro
 	defer func() {
 		// Only a copy of the cluster is affected, so the session goes on and the move is refused.
 		if fault := recover(); fault != nil {
-			s.live.manager.log.Error("panic while simulating a move", "session", s, "fault", fault, "stack", string(debug.Stack()))
+			s.live.manager.log.Error("panic while simulating a move",
+				"session", s, "fault", fault, "stack", string(debug.Stack()))
 			err = fmt.Errorf("panic in a scout: %v", fault)
 		}
 	}()
@@ -126,7 +131,8 @@ func (s scouted) refuseOverBudget() *sim.Refusal {
 	case s.scout == nil:
 	case s.scout.Recorded():
 		s.scout.Adopt()
-		reason = fmt.Sprintf("this branch is too long to load at once, and is loaded up to %d µs; repeat the command to continue", s.scout.Reached())
+		reason = fmt.Sprintf("this branch is too long to load at once, and is loaded up to %d µs; "+
+			"repeat the command to continue", s.scout.Reached())
 	default:
 		reason += fmt.Sprintf(", to less than %d µs first", s.scout.Reached())
 	}

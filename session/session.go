@@ -64,7 +64,8 @@ func (s *Session) join(ctx context.Context, readOnly, counted bool, from *Positi
 		if counted {
 			a.viewers.warnIfNearLimit(a.manager.log, s)
 		}
-		if err == nil && readOnly { // the owner has shared the cluster, and viewers can't create it again from the view id
+		// The owner has shared the cluster, and viewers can't recreate it from the view ID.
+		if err == nil && readOnly {
 			a.ensureStored()
 		}
 		return err
@@ -130,5 +131,8 @@ func (s *Session) Lesson(ctx context.Context) (l *lesson.Lesson, err error) {
 func (s *Session) LogValue() slog.Value { return s.live.LogValue() }
 
 func refuseReadOnly() *sim.Refusal {
-	return &sim.Refusal{Code: CodeReadOnly, Reason: "this link is read-only; only the cluster's owner can send commands"}
+	return &sim.Refusal{
+		Code:   CodeReadOnly,
+		Reason: "this link is read-only; only the cluster's owner can send commands",
+	}
 }

@@ -6,7 +6,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Automatic pacing changes the speed in small steps, so that motion stays smooth. Slowing down takes fewer steps, so that viewers can follow the first message too.
+// Automatic pacing changes the speed in small steps, so that motion stays smooth. Slowing down takes fewer steps, so
+// that viewers can follow the first message too.
 const (
 	steerEvery     = flushEvery
 	fasterBy       = 1.5
@@ -24,7 +25,8 @@ type pacer struct {
 	next    time.Time // when to check the speed again, unless something happens before
 }
 
-// steer moves the speed one step toward the automatic pace, and reports whether it changed. If several clusters are shown together, the slowest pace applies.
+// steer moves the speed one step toward the automatic pace, and reports whether it changed. If several clusters are
+// shown together, the slowest pace applies.
 func (p *pacer) steer(c *sim.Cluster, scale *timescale, now time.Time, others ...*sim.Cluster) bool {
 	target, until := paceOf(c, p.visit)
 	limit, end := p.hold.limit(c)

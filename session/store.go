@@ -19,7 +19,8 @@ func (m *Manager) KeepIn(journals journal.Journal) error {
 	return err
 }
 
-// DeletesUnused returns how long an unused session stays in the store. It is 0 if sessions are only kept in memory, until the process ends.
+// DeletesUnused returns how long an unused session stays in the store. It is 0 if sessions are only kept in memory,
+// until the process ends.
 func (m *Manager) DeletesUnused() time.Duration {
 	if !m.store.Durable() {
 		return 0

@@ -98,7 +98,8 @@ func (s *Subscriber) Next(ctx context.Context) ([]byte, error) {
 	}
 }
 
-// Rest lets a caller wait for frames without blocking a goroutine in Next. It returns false if Next has a frame or an error to return. Otherwise it returns true, and calls wake once when that may have changed. wake must not block.
+// Rest lets a caller wait for frames without blocking a goroutine in Next. It returns false if Next has a frame or an
+// error to return. Otherwise it returns true, and calls wake once when that may have changed. wake must not block.
 func (s *Subscriber) Rest(wake func()) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -179,7 +180,7 @@ func (s *Subscriber) SendLatest(frame []byte) {
 	s.signal()
 }
 
-// Replace closes a subscription in favour of another one of the same viewer. The new one receives the replies still in
+// Replace closes a subscription in favor of another one of the same viewer. The new one receives the replies still in
 // the queue and those to come, so that every command gets its reply.
 func (s *Subscriber) Replace(by *Subscriber) {
 	s.Close()

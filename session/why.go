@@ -36,7 +36,9 @@ type WhyResult struct {
 
 // These questions are about the past, so they always replay the whole run. The others only do that, to cite events, if
 // the run has at most maxCitedEvents. Otherwise they start from a checkpoint and say nothing about the past.
-var aboutThePast = []why.Question{why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress, why.Slow, why.Violation}
+var aboutThePast = []why.Question{
+	why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress, why.Slow, why.Violation,
+}
 
 const maxCitedEvents = 500_000
 
@@ -47,12 +49,13 @@ func (s *Session) Why(ctx context.Context, q WhyQuery) (WhyResult, error) {
 	var whole, recent *timeline.Moment
 	err := s.live.read(ctx, func(a *actor) (err error) {
 		a.advanceAndFlush()
-		found.Paused = !a.clock.playing && q.At == timeline.Now && (q.Branch == Present || q.Branch == a.timeline.Current())
 		branch := q.Branch
 		if branch == Present {
 			branch = a.timeline.Current()
 		}
-		if whole, err = a.timeline.Moment(branch, q.At, true); err == nil && !slices.Contains(aboutThePast, q.Question) {
+		found.Paused = !a.clock.playing && q.At == timeline.Now && branch == a.timeline.Current()
+		whole, err = a.timeline.Moment(branch, q.At, true)
+		if err == nil && !slices.Contains(aboutThePast, q.Question) {
 			recent, err = a.timeline.Moment(branch, q.At, false)
 		}
 		return err
@@ -133,16 +136,27 @@ func (q *WhyQuery) answer(meter *budget.Meter, c *sim.Cluster, h *why.History) (
 	case q.Question != why.Read && q.Question != why.Write:
 		return a, badQuestion("the question %q needs a server", string(q.Question))
 	case q.Op == 0:
-		return a, badQuestion("event %d isn't part of a client's %s, or hasn't happened by that moment", q.Event, q.Question)
+		return a, badQuestion("event %d isn't part of a client's %s, or hasn't happened by that moment",
+			q.Event, q.Question)
 	}
 	return a, badQuestion("operation %d isn't a %s, or hasn't started by that moment", q.Op, q.Question)
 }
 
 func (q *WhyQuery) query(c *sim.Cluster, h *why.History) (query why.Query, err error) {
-	query = why.Query{Question: q.Question, Server: q.Server, Index: q.Index, Term: q.Term, Event: q.Event, Operation: q.Op}
+	query = why.Query{
+		Question:  q.Question,
+		Server:    q.Server,
+		Index:     q.Index,
+		Term:      q.Term,
+		Event:     q.Event,
+		Operation: q.Op,
+	}
 	switch {
 	case int(q.Server) > c.Count():
-		err = &sim.Refusal{Code: sim.CodeUnknownServer, Reason: fmt.Sprintf("unknown server %v; this cluster has S1 to S%d", q.Server, c.Count())}
+		err = &sim.Refusal{
+			Code:   sim.CodeUnknownServer,
+			Reason: fmt.Sprintf("unknown server %v; this cluster has S1 to S%d", q.Server, c.Count()),
+		}
 	case !slices.Contains(why.Questions(), q.Question):
 		err = badQuestion("unknown question %.40q", string(q.Question))
 	case q.Question == why.Action:
@@ -151,7 +165,8 @@ func (q *WhyQuery) query(c *sim.Cluster, h *why.History) (query why.Query, err e
 		var found bool
 		query.Operation, found = h.OperationOf(q.Event)
 		if !found && q.Event != 0 && q.Question == why.Slow {
-			err = badQuestion("event %d isn't part of a client's read or write, or hasn't happened by that moment", q.Event)
+			err = badQuestion("event %d isn't part of a client's read or write, or hasn't happened by that moment",
+				q.Event)
 		}
 	}
 	return query, err

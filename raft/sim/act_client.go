@@ -90,7 +90,8 @@ func (c *Cluster) doWorkload(a *Action) error {
 	set(&w.Keys, a.Keys)
 	switch err := w.Validate(); {
 	case w.Clients > 0 && a.Rate == nil:
-		return bad("rateless", `workload: field "rate" is missing; set it to the number of operations per simulated second`)
+		return bad("rateless",
+			`workload: field "rate" is missing; set it to the number of operations per simulated second`)
 	case err != nil:
 		return outOfRange(DoWorkload, err)
 	case w.Clients > 0:

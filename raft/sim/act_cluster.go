@@ -51,12 +51,14 @@ func (c *Cluster) onLeader(do func(*server) error) error {
 	return err
 }
 
-// doPropose hands the leader a no-op. No client waits for it, so this can load a cluster beyond what its few clients could.
+// doPropose hands the leader a no-op. No client waits for it, so this can load a cluster beyond what its few clients
+// could.
 func (c *Cluster) doPropose(*Action) error {
 	return c.onLeader(func(s *server) error {
 		err := s.replica.proposeNoOp()
 		if errors.Is(err, raft.ErrFull) || errors.Is(err, paxos.ErrFull) {
-			return outOfRange(DoPropose, wrong("maxInFlight", "%v has reached this limit; raise it, or wait for a commit", s.id))
+			return outOfRange(DoPropose,
+				wrong("maxInFlight", "%v has reached this limit; raise it, or wait for a commit", s.id))
 		}
 		return err
 	})

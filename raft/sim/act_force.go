@@ -6,7 +6,9 @@ import (
 	"raftplayground/raft"
 )
 
-// doForce is the last resort when a majority is permanently lost: the server starts a new cluster from its own disk, as the only member. All other servers stop. Their disks belong to the old cluster, so they must be wiped before a restart. Committed entries that the server lacks are lost, which the command must confirm with "lose".
+// doForce is the last resort when a majority is permanently lost: the server starts a new cluster from its own disk, as
+// the only member. All other servers stop. Their disks belong to the old cluster, so they must be wiped before a
+// restart. Committed entries that the server lacks are lost, which the command must confirm with "lose".
 func (c *Cluster) doForce(a *Action) error {
 	s := c.server(a.Server)
 	first := c.committed.firstLackedBy(&s.disk)
@@ -36,7 +38,8 @@ func (c *Cluster) doForce(a *Action) error {
 	for _, other := range c.servers {
 		if other != s && !other.disk.empty() {
 			other.former = other.disk.differsFrom(&s.disk)
-			if lost > 0 && other.disk.base() >= first && c.cfg.Engine.remembersRebuilds() { // its snapshot hides lost entries
+			// Its snapshot may hide lost entries.
+			if lost > 0 && other.disk.base() >= first && c.cfg.Engine.remembersRebuilds() {
 				other.former = min(other.former, first)
 			}
 			e.Former[other.id] = other.former
@@ -71,8 +74,8 @@ func (d *disk) term(index raft.Index) raft.Term {
 	return 0
 }
 
-// differsFrom returns the first entry that is not on the other disk, or the one after the last. Snapshots contain only committed
-// entries, so what they hide does not differ.
+// differsFrom returns the first entry that is not on the other disk, or the one after the last. Snapshots contain only
+// committed entries, so what they hide does not differ.
 func (d *disk) differsFrom(other *disk) raft.Index {
 	index := d.lastIndex()
 	for index > max(d.base(), other.base()) && other.term(index) != d.term(index) {

@@ -14,8 +14,8 @@ func (c *Cluster) doWipe(a *Action) error {
 	return nil
 }
 
-// doDisk sets the duration of writes that begin from now on. With Flush, pending writes start over at the new speed, which
-// is the only way to end a hang without a crash.
+// doDisk sets the duration of writes that begin from now on. With Flush, pending writes start over at the new speed,
+// which is the only way to end a hang without a crash.
 func (c *Cluster) doDisk(a *Action) error {
 	if a.Write == nil || *a.Write < 0 || *a.Write > maxSpan {
 		return outOfRange(DoDisk, wrong("write", "must be a disk write time between 0 and %d µs", maxSpan))
@@ -32,11 +32,13 @@ func (c *Cluster) doDisk(a *Action) error {
 // doDrift sets the rate of a server's clock, which its timers use.
 func (c *Cluster) doDrift(a *Action) error {
 	if a.Rate == nil {
-		return bad("rateless", `drift: field "rate" is missing; use a value between 0.5 and 2, where 1 is an accurate clock`)
+		return bad("rateless",
+			`drift: field "rate" is missing; use a value between 0.5 and 2, where 1 is an accurate clock`)
 	}
 	rate, ok := rateOf(*a.Rate)
 	if !ok {
-		return outOfRange(DoDrift, wrong("rate", "got %v, but must be between 0.5 and 2, where 1 is an accurate clock", *a.Rate))
+		return outOfRange(DoDrift,
+			wrong("rate", "got %v, but must be between 0.5 and 2, where 1 is an accurate clock", *a.Rate))
 	}
 	s := c.server(a.Server)
 	s.clock.setRate(c.now, rate)

@@ -4,7 +4,8 @@ import (
 	"raftplayground/raft"
 )
 
-// doManual switches manual mode. In manual mode no message arrives and no timer expires by itself: the user picks each one.
+// doManual switches manual mode. In manual mode no message arrives and no timer expires by itself: the user picks each
+// one.
 func (c *Cluster) doManual(a *Action) error {
 	on := a.On != nil && *a.On
 	switch {

@@ -84,7 +84,9 @@ func (c *Cluster) ungrouped(groups [][]raft.NodeID) []raft.NodeID {
 }
 
 func inSameGroup(groups [][]raft.NodeID, a, b raft.NodeID) bool {
-	return slices.ContainsFunc(groups, func(g []raft.NodeID) bool { return slices.Contains(g, a) && slices.Contains(g, b) })
+	return slices.ContainsFunc(groups, func(g []raft.NodeID) bool {
+		return slices.Contains(g, a) && slices.Contains(g, b)
+	})
 }
 
 func (c *Cluster) doHealAll(*Action) error {

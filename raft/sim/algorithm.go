@@ -37,4 +37,6 @@ func (a Algorithm) applyRule() (raft.Rule, paxos.Rule) {
 }
 
 // raftOnly are the actions that our Multi-Paxos doesn't support, because it has fixed membership and no snapshots.
-var raftOnly = []string{DoTransfer, DoAddServer, DoPromote, DoDemote, DoRemoveServer, DoJoint, DoLeaveJoint, DoForce, DoSnapshot}
+var raftOnly = []string{
+	DoTransfer, DoAddServer, DoPromote, DoDemote, DoRemoveServer, DoJoint, DoLeaveJoint, DoForce, DoSnapshot,
+}

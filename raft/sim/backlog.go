@@ -5,8 +5,8 @@ import "raftplayground/raft"
 // entrySize is the size of an entry in bytes, without its data.
 const entrySize = 48
 
-// Backlog returns the bytes of entries and snapshots that are in flight, wait for a disk, or wait for a frozen server. Copies
-// that share memory all count, because State and Hash spell out each one.
+// Backlog returns the bytes of entries and snapshots that are in flight, wait for a disk, or wait for a frozen server.
+// Copies that share memory all count, because State and Hash spell out each one.
 func (c *Cluster) Backlog() int {
 	bytes := c.net.backlog
 	for _, s := range c.servers {

@@ -1,7 +1,7 @@
 package sim
 
-// Choices lists what the user can trigger now in manual mode, as actions without a time: first the arrival or loss of messages by
-// id, then the servers' timers, then the clients' waits.
+// Choices lists what the user can trigger now in manual mode, as actions without a time: first the arrival or loss of
+// messages by id, then the servers' timers, then the clients' waits.
 func (c *Cluster) Choices() []Action {
 	var all []Action
 	for i := range c.net.flights {

@@ -13,7 +13,8 @@ const (
 	fastest        = trueRate * 2
 )
 
-// clock is a server's own clock. The server's node sees only this clock; events and states use cluster time. All values are integers, so changing the rate never loses precision.
+// clock is a server's own clock. The server's node sees only this clock; events and states use cluster time. All values
+// are integers, so changing the rate never loses precision.
 type clock struct {
 	rate  int64       // in parts per million
 	since raft.Micros // the cluster time at which the rate was set

@@ -54,8 +54,8 @@ type Cluster struct {
 	eventIsFull     bool  // any field may be set, not only those that newEvent clears
 }
 
-// Checker observes every event of a run. It returns the properties that the event violates, or nil. The event is only valid
-// during the call.
+// Checker observes every event of a run. It returns the properties that the event violates, or nil. The event is only
+// valid during the call.
 type Checker interface {
 	Check(*Event) *Violation
 	Clone() Checker
@@ -85,9 +85,9 @@ type Violation struct {
 	Grounds []Ground `json:"-"` // broken rules and assumptions that can explain it
 }
 
-// New starts a cluster at time 0. All servers are running followers, except those that are crashed in cfg.Start. If observe is
-// not nil, it is called for every event of the run, including those during New; it must not call the Cluster. Checkers see each
-// event first.
+// New starts a cluster at time 0. All servers are running followers, except those that are crashed in cfg.Start. If
+// observe is not nil, it is called for every event of the run, including those during New; it must not call the
+// Cluster. Checkers see each event first.
 func New(cfg Config, observe func(*Event), checkers ...Checker) (*Cluster, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, fmt.Errorf("sim: %w", err)
@@ -175,8 +175,8 @@ func (c *Cluster) RunUntil(t raft.Micros) {
 	c.now = max(c.now, t)
 }
 
-// Do runs the simulation until a.At, performs the action, and simulates its immediate consequences. If the action is impossible,
-// Do returns a *Refusal, and only the time has changed.
+// Do runs the simulation until a.At, performs the action, and simulates its immediate consequences. If the action is
+// impossible, Do returns a *Refusal, and only the time has changed.
 func (c *Cluster) Do(a Action) error {
 	v, err := a.verb()
 	if err != nil {
@@ -203,9 +203,9 @@ func (c *Cluster) Do(a Action) error {
 	return nil
 }
 
-// next returns the time of the earliest occurrence. If s is not nil, it is the expiry of that server's timer, otherwise the head
-// of the queue. At the same instant the queue comes first, so that a message that arrives just in time prevents a timeout; then
-// timers are ordered by server.
+// next returns the time of the earliest occurrence. If s is not nil, it is the expiry of that server's timer, otherwise
+// the head of the queue. At the same instant the queue comes first, so that a message that arrives just in time
+// prevents a timeout; then timers are ordered by server.
 func (c *Cluster) next() (at raft.Micros, s *server) {
 	at = c.queue.at()
 	if c.manual {
@@ -257,15 +257,16 @@ func (c *Cluster) emit(e Event) {
 	c.publish()
 }
 
-// newFullEvent returns an empty event for the caller to fill in before it calls publish. Unlike emit, it copies nothing.
+// newFullEvent returns an empty event for the caller to fill in before it calls publish. Unlike emit, it copies
+// nothing.
 func (c *Cluster) newFullEvent(k Kind) *Event {
 	e := c.newEvent(k)
 	c.eventIsFull = true
 	return e
 }
 
-// newEvent is like newFullEvent for the most frequent kinds. It clears only the fields that these use, because clearing the whole
-// struct takes as long as everything else.
+// newEvent is like newFullEvent for the most frequent kinds. It clears only the fields that these use, because clearing
+// the whole struct takes as long as everything else.
 func (c *Cluster) newEvent(k Kind) *Event {
 	e := &c.event
 	if c.eventIsFull {
@@ -324,11 +325,12 @@ func (c *Cluster) publishViolations() {
 	}
 }
 
-// IsSound reports whether the cluster has kept all rules and assumptions of Raft, so that no safety property can be violated.
+// IsSound reports whether the cluster has kept all rules and assumptions of Raft, so that no safety property can be
+// violated.
 func (c *Cluster) IsSound() bool { return len(c.grounds) == 0 }
 
-// Clone copies the cluster, so that both can continue independently. The copy's events go to observe. Its checkers are copies
-// with the same history.
+// Clone copies the cluster, so that both can continue independently. The copy's events go to observe. Its checkers are
+// copies with the same history.
 func (c *Cluster) Clone(observe func(*Event)) *Cluster {
 	d := new(Cluster)
 	c.copyTo(d, observe, func(int) *serverBuffer { return new(serverBuffer) })

@@ -6,8 +6,8 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// commandCache decodes the commands in entries. All servers apply the same entries at nearly the same time, so caching the last
-// command means that each is decoded once.
+// commandCache decodes the commands in entries. All servers apply the same entries at nearly the same time, so caching
+// the last command means that each is decoded once.
 type commandCache struct {
 	data    []byte
 	command kv.Command

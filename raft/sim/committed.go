@@ -12,7 +12,8 @@ type position struct {
 	term  raft.Term
 }
 
-// committed records everything that the cluster has committed, which after crashes no single server may know. It is derived from the run and is not part of the hash.
+// committed records everything that the cluster has committed, which after crashes no single server may know. It is
+// derived from the run and is not part of the hash.
 type committed struct {
 	runs []position // the first entry of each run of entries with the same term
 	last raft.Index

@@ -14,8 +14,8 @@ type Field struct {
 	Value any // a server or a list of them, an index, a term, a ballot or a text
 }
 
-// sentences contains an English sentence for each kind of contradiction, with placeholders for its fields. The catalogues use the
-// same codes.
+// sentences contains an English sentence for each kind of contradiction, with placeholders for its fields. The catalogs
+// use the same codes.
 var sentences = map[string]string{
 	"twoLeaders": "{other} and {server} both lead term {term}.",
 
@@ -116,7 +116,7 @@ func formatSentence(sentence string, fields []Field) string {
 	return strings.NewReplacer(holes...).Replace(sentence)
 }
 
-// inWords joins names like the English catalogue.
+// inWords joins names like the English catalog.
 func inWords(servers []raft.NodeID) string {
 	words := make([]string, len(servers))
 	for i, id := range servers {

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// AppendUntimedDigest appends a digest of the cluster without time and randomness: the servers with their disks, and the set of
-// messages in flight without their ids. Clusters with equal digests can develop in the same ways, except for clocks, reads and
-// client timeouts.
+// AppendUntimedDigest appends a digest of the cluster without time and randomness: the servers with their disks, and
+// the set of messages in flight without their ids. Clusters with equal digests can develop in the same ways, except for
+// clocks, reads and client timeouts.
 func (c *Cluster) AppendUntimedDigest(b []byte) []byte {
 	d := digest(b)
 	d.uint(c.cfg.Broken[0])

@@ -118,8 +118,8 @@ func (d *disk) end(seq raft.Seq, log []raft.Entry) {
 	}
 }
 
-// put appends entries. If they are part of the log in memory, and the preceding entries on disk equal those in the log, the disk
-// shares the log's array instead of copying it. That halves the memory of a long run.
+// put appends entries. If they are part of the log in memory, and the preceding entries on disk equal those in the log,
+// the disk shares the log's array instead of copying it. That halves the memory of a long run.
 func (d *disk) put(es, log []raft.Entry) {
 	n := len(d.entries)
 	if end := n + len(es); len(es) > 0 && end <= len(log) && &log[n] == &es[0] {
@@ -141,8 +141,8 @@ func (d *disk) empty() bool { return d.hard == raft.HardState{} && d.lastIndex()
 
 func (d *disk) wipe() { *d = disk{write: d.write} }
 
-// compare compares the disk with a log in memory. It returns how many entries are not on disk, and the first index at which the
-// disk contains something else.
+// compare compares the disk with a log in memory. It returns how many entries are not on disk, and the first index at
+// which the disk contains something else.
 func (d *disk) compare(snapshot *raft.Snapshot, log []raft.Entry) (lost int, from raft.Index) {
 	var base raft.Index
 	if snapshot != nil {

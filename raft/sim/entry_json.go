@@ -26,7 +26,8 @@ func AppendEntryJSON(b []byte, e *raft.Entry) []byte {
 	return append(o.b, '}')
 }
 
-// isGap reports whether an entry represents a slot in which a Multi-Paxos server has accepted nothing. A no-op of term 0 is not a gap: Raft can create one when a rule is broken.
+// isGap reports whether an entry represents a slot in which a Multi-Paxos server has accepted nothing. A no-op of term
+// 0 is not a gap: Raft can create one when a rule is broken.
 func isGap(e *raft.Entry) bool { return e.Term == 0 && e.Kind == raft.Normal && len(e.Data) == 0 }
 
 // payload writes an entry's type and its command or configuration.

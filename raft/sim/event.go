@@ -71,16 +71,61 @@ const (
 )
 
 var kindNames = [kindsEnd]string{
-	TimerSet: "timerSet", TimerFired: "timerFired", TimerStopped: "timerStopped", TermChanged: "term",
-	RoleChanged: "role", Followed: "follow", VoteDecided: "vote", Tallied: "tally", Sent: "sent",
-	Delivered: "delivered", Lost: "lost", Duplicated: "duplicated", Refused: "refused", Appended: "append",
-	Truncated: "truncate", Progressed: "progress", Persisted: "persisted", Committed: "commit", Applied: "apply", Ignored: "ignored",
-	ConfigChanged: "config", SnapshotTaken: "snapshot", Installed: "installed", Loaded: "loaded", Transferring: "transfer", ReadProven: "readProven",
-	Delayed: "delayed", ManualSet: "manual", OptionsChanged: "options", ServerOptions: "serverOptions", RuleSet: "ruleSet", Added: "added",
-	Crashed: "crashed", Restarted: "restarted", Frozen: "frozen", Thawed: "thawed", Queued: "queued", Wiped: "wiped", Forced: "forced",
-	DiskChanged: "disk", DriftChanged: "drift", LinkChanged: "link", NetworkChanged: "network", WorkloadSet: "workload", ContactSet: "contact",
-	Waiting: "waiting", Invoked: "invoke", Retried: "retry", Returned: "return", ViolationFound: "violation", GoalFound: "goal",
-	Promised: "promise", Proposed: "propose", Accepted: "accept", Chosen: "chosen",
+	TimerSet:       "timerSet",
+	TimerFired:     "timerFired",
+	TimerStopped:   "timerStopped",
+	TermChanged:    "term",
+	RoleChanged:    "role",
+	Followed:       "follow",
+	VoteDecided:    "vote",
+	Tallied:        "tally",
+	Sent:           "sent",
+	Delivered:      "delivered",
+	Lost:           "lost",
+	Duplicated:     "duplicated",
+	Refused:        "refused",
+	Appended:       "append",
+	Truncated:      "truncate",
+	Progressed:     "progress",
+	Persisted:      "persisted",
+	Committed:      "commit",
+	Applied:        "apply",
+	Ignored:        "ignored",
+	ConfigChanged:  "config",
+	SnapshotTaken:  "snapshot",
+	Installed:      "installed",
+	Loaded:         "loaded",
+	Transferring:   "transfer",
+	ReadProven:     "readProven",
+	Delayed:        "delayed",
+	ManualSet:      "manual",
+	OptionsChanged: "options",
+	ServerOptions:  "serverOptions",
+	RuleSet:        "ruleSet",
+	Added:          "added",
+	Crashed:        "crashed",
+	Restarted:      "restarted",
+	Frozen:         "frozen",
+	Thawed:         "thawed",
+	Queued:         "queued",
+	Wiped:          "wiped",
+	Forced:         "forced",
+	DiskChanged:    "disk",
+	DriftChanged:   "drift",
+	LinkChanged:    "link",
+	NetworkChanged: "network",
+	WorkloadSet:    "workload",
+	ContactSet:     "contact",
+	Waiting:        "waiting",
+	Invoked:        "invoke",
+	Retried:        "retry",
+	Returned:       "return",
+	ViolationFound: "violation",
+	GoalFound:      "goal",
+	Promised:       "promise",
+	Proposed:       "propose",
+	Accepted:       "accept",
+	Chosen:         "chosen",
 }
 
 func (k Kind) String() string { return kindNames[k] }
@@ -115,7 +160,9 @@ type Event struct {
 	Also   [4]raft.Rule // further rules without which the result would have been different; unused elements are NoRule
 	Reason string
 
-	Action *Action // set on the first event that an action causes, so that an observer can replay the run; not part of the JSON
+	// Action is set on the first event that an action causes, so that an observer can replay the run. It is not part of
+	// the JSON.
+	Action *Action
 
 	PaxosRule paxos.Rule // in place of Rule in runs of Multi-Paxos
 
@@ -126,13 +173,14 @@ type Event struct {
 
 	Hard      raft.HardState // persisted, crashed, restarted: the state on disk; wiped: the erased state
 	LastIndex raft.Index
-	FromIndex raft.Index     // crashed: the first index at which the disk differs from the log in memory; forced: the first lost entry
+	FromIndex raft.Index     // crashed: the first index at which disk and memory differ; forced: the first lost entry
 	Entries   []raft.Entry   // crashed: the entries on disk from there; forced: the new configuration
 	Save      *raft.Save     // persisted: the completed write
-	Lost      int            // crashed: number of entries that were not on disk; forced: of committed entries that are lost
-	Snapshot  *raft.Snapshot // crashed: the snapshot on disk; wiped: the erased one; loaded: the one that the state machine was restored from
+	Lost      int            // crashed: how many entries were not on disk; forced: how many committed ones are lost
+	Snapshot  *raft.Snapshot // crashed: the snapshot on disk; wiped: the erased one; loaded: the restored one
 
-	Former map[raft.NodeID]raft.Index // forced: the other servers with data, each with the first entry that the new cluster lacks
+	// forced: the other servers with data, each with the first entry that the new cluster lacks
+	Former map[raft.NodeID]raft.Index
 
 	Learner bool // restarted: it has no vote, as far as it knows
 
@@ -150,7 +198,8 @@ type Event struct {
 	Entry  *raft.Entry // apply
 	Result string      // apply
 
-	From, To raft.NodeID // link, and network if it is about one link. To is also the server that a client asks (invoke, retry, return)
+	// From and To are the ends of a link. In invoke, retry and return, To is the server that the client asks.
+	From, To raft.NodeID
 	Both     bool
 	Network  *NetworkEvent
 

@@ -5,8 +5,8 @@ import (
 	"raftplayground/raft"
 )
 
-// AppendJSON appends the event in wire format (docs/reference/events.md). It does not use encoding/json, because encoding events is most
-// of the work of a live cluster. A test compares the results.
+// AppendJSON appends the event in wire format (docs/reference/events.md). It does not use encoding/json, because
+// encoding events is most of the work of a live cluster. A test compares the results.
 func (e *Event) AppendJSON(b []byte) []byte {
 	o := object{append(b, '{')}
 	o.uint("seq", e.Seq)

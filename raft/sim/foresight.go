@@ -18,7 +18,8 @@ func (f *Foresight) Of(c *Cluster, observe func(*Event)) *Cluster {
 	return d
 }
 
-// Vary gives the copy's network different random numbers, to tell a reliable outcome from a lucky one. Variant 0 is the run itself.
+// Vary gives the copy's network different random numbers, to tell a reliable outcome from a lucky one. Variant 0 is the
+// run itself.
 func (f *Foresight) Vary(variant int) {
 	f.cluster.random ^= random.Source(variant) * 0x2545f4914f6cdd1d
 }

@@ -9,8 +9,8 @@ import (
 // inboxCapacity is how many messages a frozen server can receive. Further ones are lost, as with a full socket buffer.
 const inboxCapacity = 256
 
-// stall is the state of a server whose process is frozen, as after SIGSTOP. The machine keeps running and collects what the
-// process will find when it continues.
+// stall is the state of a server whose process is frozen, as after SIGSTOP. The machine keeps running and collects what
+// the process will find when it continues.
 type stall struct {
 	since      raft.Micros
 	arrivals   []arrival // in order
@@ -34,8 +34,8 @@ func (s *server) freeze() {
 	s.c.emit(Event{Kind: Frozen, Server: s.id})
 }
 
-// thaw continues the process. It handles everything that has arrived, in order, at the current time. After that, overdue timers
-// expire.
+// thaw continues the process. It handles everything that has arrived, in order, at the current time. After that,
+// overdue timers expire.
 func (s *server) thaw() {
 	waiting := s.stall
 	s.stall = nil

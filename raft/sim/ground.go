@@ -7,7 +7,8 @@ import (
 	"raftplayground/raft"
 )
 
-// Ground is a possible cause of a violation: a rule that was turned off for some time, or a violated assumption of Raft.
+// Ground is a possible cause of a violation: a rule that was turned off for some time, or a violated assumption of
+// Raft.
 type Ground struct {
 	What     string       `json:"what"`
 	Rule     string       `json:"rule,omitempty"`
@@ -26,8 +27,8 @@ const (
 	GroundBug     = "bug"     // the servers have a Bug
 )
 
-// addInitialGrounds records the grounds of the initial configuration. Rules that are turned off from the start are also reported as
-// the run's first events.
+// addInitialGrounds records the grounds of the initial configuration. Rules that are turned off from the start are also
+// reported as the run's first events.
 func (c *Cluster) addInitialGrounds() {
 	for _, r := range raft.Rules() {
 		if c.cfg.Broken.Has(r) {
@@ -92,7 +93,8 @@ func (c *Cluster) checkLeaseAssumptions() {
 	c.setGround(GroundOptions, longest > 0 && (someWithoutLease || shortest < longest))
 }
 
-// checkClockDrift records whether the clocks violate the assumption behind leases: the rates of the fastest and the slowest clock may differ by at most ClockDrift (D §6.4.1).
+// checkClockDrift records whether the clocks violate the assumption behind leases: the rates of the fastest and the
+// slowest clock may differ by at most ClockDrift (D §6.4.1).
 func (c *Cluster) checkClockDrift() {
 	slowest, fastest := c.servers[0].clock.wireRate(), c.servers[0].clock.wireRate()
 	for _, s := range c.servers {

@@ -6,8 +6,9 @@ import (
 	"raftplayground/raft"
 )
 
-// hindsight is what an observer knows about a server that the server itself has forgotten or never learned. Pictures show
-// it. It has no effect on the run and isn't part of the hash. Clones share its slices, so they are never changed in place.
+// hindsight is what an observer knows about a server that the server itself has forgotten or never learned. Pictures
+// show it. It has no effect on the run and isn't part of the hash. Clones share its slices, so they are never changed
+// in place.
 type hindsight struct {
 	forgotten   ForgottenState
 	ineffective []raft.Index
@@ -36,7 +37,8 @@ func (f ForgottenState) before(index raft.Index) ForgottenState {
 	return kept
 }
 
-// noteCrash must be called before the server loses its memory. firstDifference is the first index at which its disk differs from its log in memory.
+// noteCrash must be called before the server loses its memory. firstDifference is the first index at which its disk
+// differs from its log in memory.
 func (s *server) noteCrash(commitIndex, firstDifference raft.Index) {
 	known := s.seen.forgotten
 	known.CommitIndex = max(known.CommitIndex, commitIndex)
@@ -46,7 +48,8 @@ func (s *server) noteCrash(commitIndex, firstDifference raft.Index) {
 	s.seen = hindsight{forgotten: known.before(firstDifference), wiped: s.seen.wiped}
 }
 
-// noteOverwrite is called when a Raft log changes from an index on. That affects committed entries only in an unsafe run.
+// noteOverwrite is called when a Raft log changes from an index on. That affects committed entries only in an unsafe
+// run.
 func (s *server) noteOverwrite(from raft.Index) {
 	s.seen.forgotten.CommitIndex = min(s.seen.forgotten.CommitIndex, from-1)
 }

@@ -47,8 +47,8 @@ func (c *Cluster) LinkOf(from, to raft.NodeID) (values Network, cut bool) {
 // not tried every server by then.
 const OperationTimeout = operationTimeout
 
-// Conversation is the state of a waiting client's exchange with the server that it asked last. Its messages are valid until the
-// simulation continues.
+// Conversation is the state of a waiting client's exchange with the server that it asked last. Its messages are valid
+// until the simulation continues.
 type Conversation struct {
 	Request  *Message // in flight, and will arrive if the server keeps running
 	Reply    *Message // in flight
@@ -61,15 +61,21 @@ type Conversation struct {
 	Persists bool        // if woken now, it retries; otherwise it gives up
 }
 
-// ConversationOf returns the conversation of a client. ok is false if the client waits for no answer. AsksOn is the time of the
-// next retry, GivesUp the time after which there are no more. In manual mode both are Never.
+// ConversationOf returns the conversation of a client. ok is false if the client waits for no answer. AsksOn is the
+// time of the next retry, GivesUp the time after which there are no more. In manual mode both are Never.
 func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 	n := of.number()
 	if n == 0 || n > uint64(len(c.clients)) || !c.clients[n-1].busy {
 		return with, false
 	}
 	cl := c.clients[n-1]
-	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: cl.willRetry(c.now)}
+	with = Conversation{
+		Told:     cl.noLeader,
+		Waits:    cl.timeout(),
+		AsksOn:   raft.Never,
+		GivesUp:  raft.Never,
+		Persists: cl.willRetry(c.now),
+	}
 	s, op := c.server(cl.asked), clientOp{cl.id, cl.serial}
 	for _, m := range c.net.flights {
 		switch {
@@ -102,8 +108,8 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 	return with, true
 }
 
-// NextRequest returns when the next client acts by itself: it starts an operation of the workload, or retries or gives up one for which it
-// waits. It returns Never if none will.
+// NextRequest returns when the next client acts by itself: it starts an operation of the workload, or retries or gives
+// up one for which it waits. It returns Never if none will.
 func (c *Cluster) NextRequest() raft.Micros {
 	for _, o := range c.queue.pending() {
 		if (o.kind == clientWaited || o.kind == clientTurn) && c.clients[o.id-1].isNext(o) {
@@ -129,13 +135,14 @@ func (c *Cluster) DiskBusyUntil(id raft.NodeID) raft.Micros {
 // DiskWriteOf returns the duration of a write that the server begins now.
 func (c *Cluster) DiskWriteOf(id raft.NodeID) raft.Micros { return c.server(id).disk.write }
 
-// ClusterTimeOf returns the cluster time at which a server's clock will show a time; the current time if it already does.
+// ClusterTimeOf returns the cluster time at which a server's clock will show a time; the current time if it already
+// does.
 func (c *Cluster) ClusterTimeOf(id raft.NodeID, shown raft.Micros) raft.Micros {
 	return max(c.server(id).clock.cluster(shown), c.now)
 }
 
-// StatusIfRestarted returns the status that a crashed server would have after a restart now. ok is false if the server is running,
-// does not exist, or can't start with its disk.
+// StatusIfRestarted returns the status that a crashed server would have after a restart now. ok is false if the server
+// is running, does not exist, or can't start with its disk.
 func (c *Cluster) StatusIfRestarted(id raft.NodeID) (status raft.Status, ok bool) {
 	if id == raft.None || id > raft.NodeID(len(c.servers)) || c.server(id).up() || c.server(id).former > 0 {
 		return raft.Status{}, false
@@ -146,7 +153,8 @@ func (c *Cluster) StatusIfRestarted(id raft.NodeID) (status raft.Status, ok bool
 // IsFrozen reports whether a server's process is frozen.
 func (c *Cluster) IsFrozen(id raft.NodeID) bool { return c.server(id).frozen() }
 
-// IsReading reports whether a client waits until a server may answer its read. A leader needs a round of heartbeats for that.
+// IsReading reports whether a client waits until a server may answer its read. A leader needs a round of heartbeats for
+// that.
 func (c *Cluster) IsReading(id raft.NodeID) bool {
 	return slices.ContainsFunc(c.server(id).waiting, func(w waitingClient) bool { return w.read != 0 })
 }

@@ -6,8 +6,8 @@ import (
 	"raftplayground/raft"
 )
 
-// maxWaiting bounds the operations that wait for an idle client. It is far above what people click, and keeps the line small in
-// every checkpoint and keyframe. A program that needs more has the workload.
+// maxWaiting bounds the operations that wait for an idle client. It is far above what people click, and keeps the line
+// small in every checkpoint and keyframe. A program that needs more has the workload.
 const maxWaiting = 100
 
 // waitingOperation is a user's operation that waits because no client is idle.
@@ -33,12 +33,19 @@ func (c *Cluster) enqueueOperation(r clientRequest, to raft.NodeID, pinned bool)
 	c.ops.count++
 	c.line = append(c.line, waitingOperation{c.ops.count, r, to, pinned})
 	e := c.newFullEvent(Waiting)
-	e.Operation = &Operation{ID: c.ops.count, Op: r.Op.String(), Key: r.Key, Value: r.Value, Expect: r.Expect, Level: r.Level}
+	e.Operation = &Operation{
+		ID:     c.ops.count,
+		Op:     r.Op.String(),
+		Key:    r.Key,
+		Value:  r.Value,
+		Expect: r.Expect,
+		Level:  r.Level,
+	}
 	c.publish()
 }
 
-// startWaitingOperations starts waiting operations as long as a client is idle. It must be called whenever a client may have become idle, so
-// that nothing waits longer than it has to.
+// startWaitingOperations starts waiting operations as long as a client is idle. It must be called whenever a client may
+// have become idle, so that nothing waits longer than it has to.
 func (c *Cluster) startWaitingOperations() {
 	for len(c.line) > 0 {
 		cl := c.idleClient()

@@ -40,7 +40,8 @@ func (n *network) findLink(from, to raft.NodeID) (int, bool) {
 	})
 }
 
-// settingsFor returns the values for a message, valid until the next call. Messages of clients use the network's values.
+// settingsFor returns the values for a message, valid until the next call. Messages of clients use the network's
+// values.
 func (n *network) settingsFor(from, to Party) *Network {
 	if len(n.links) == 0 || from.isClient() || to.isClient() {
 		return &n.Network
@@ -68,7 +69,8 @@ func (n *network) setLink(l Link) {
 // doLink changes the values of a directed link. Without any values, the link uses the network's again.
 func (c *Cluster) doLink(a *Action) error {
 	if a.From == raft.None || a.To == raft.None {
-		return bad("halfLink", `network: specify both "from" and "to" to change one link, or neither to change all links`)
+		return bad("halfLink",
+			`network: specify both "from" and "to" to change one link, or neither to change all links`)
 	}
 	if err := c.checkLink(a); err != nil {
 		return err

@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft"
 )
 
-// logWriter writes the logs of several servers as JSON. Since they are nearly equal, it remembers the last log and the positions
-// of its entries in the text, and copies what the next one has in common with it.
+// logWriter writes the logs of several servers as JSON. Since they are nearly equal, it remembers the last log and the
+// positions of its entries in the text, and copies what the next one has in common with it.
 type logWriter struct {
 	entry       func([]byte, *raft.Entry) ([]byte, error) // appends one entry
 	log         []raft.Entry
@@ -49,7 +49,8 @@ func (w *logWriter) append(b []byte, log []raft.Entry) ([]byte, error) {
 	return append(b, ']'), nil
 }
 
-// find returns the position at which log begins in the previous one, and how many entries they have in common from there.
+// find returns the position at which log begins in the previous one, and how many entries they have in common from
+// there.
 func (w *logWriter) find(log []raft.Entry) (at, n int) {
 	if len(w.log) == 0 || log[0].Index < w.log[0].Index {
 		return 0, 0

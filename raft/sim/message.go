@@ -56,7 +56,8 @@ func (p *Party) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("invalid name %q; use S1 to S%d for a server, or C1 to C%d for a client", text, MaxServers, maxClients)
+	return fmt.Errorf("invalid name %q; use S1 to S%d for a server, or C1 to C%d for a client",
+		text, MaxServers, maxClients)
 }
 
 // MessageType is the type of a message on the wire: a type of the core, or a client's request or reply.
@@ -87,8 +88,8 @@ func (t MessageType) String() string {
 	return raft.MessageKind(t).String()
 }
 
-// Message is a message in flight. Its fate is decided when it is sent, so that a view can draw the whole flight immediately: it
-// arrives, or it is lost on the way.
+// Message is a message in flight. Its fate is decided when it is sent, so that a view can draw the whole flight
+// immediately: it arrives, or it is lost on the way.
 type Message struct {
 	ID     uint64
 	Type   MessageType

@@ -6,7 +6,8 @@ import (
 	"raftplayground/raft"
 )
 
-// network delivers messages. Each ordered pair of servers is a separate link that can be cut. Clients can reach every server.
+// network delivers messages. Each ordered pair of servers is a separate link that can be cut. Clients can reach every
+// server.
 type network struct {
 	Network
 	links   []Link                               // links with their own values, sorted by From and To
@@ -34,7 +35,8 @@ const (
 	lostFull    = "full"
 )
 
-// newMessage returns a message to fill in and send. Set Raft or, for messages of clients, Client as a whole; the other one is empty.
+// newMessage returns a message to fill in and send. Set Raft or, for messages of clients, Client as a whole; the other
+// one is empty.
 func (n *network) newMessage(t MessageType, from, to Party) *Message {
 	last := len(n.spare) - 1
 	if last < 0 {
@@ -100,8 +102,8 @@ func (c *Cluster) launch(m *Message, on *Network) {
 	n.backlog += m.payload()
 }
 
-// randomLatency returns a random flight time. For a reordered message it is longer than a heartbeat interval, so that on a link with
-// heartbeats the next one overtakes it.
+// randomLatency returns a random flight time. For a reordered message it is longer than a heartbeat interval, so that
+// on a link with heartbeats the next one overtakes it.
 func (c *Cluster) randomLatency(on *Network) raft.Micros {
 	travel := raft.Micros(c.random.Between(int64(on.Latency), int64(on.Latency+on.Jitter)))
 	if on.Reorder > 0 && c.random.Happens(on.Reorder) {

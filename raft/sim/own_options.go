@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft"
 )
 
-// OwnOptions are the options that a server has for itself, as during a rolling change or with an old version among new ones. Where
-// a field is nil, the cluster's value applies.
+// OwnOptions are the options that a server has for itself, as during a rolling change or with an old version among new
+// ones. Where a field is nil, the cluster's value applies.
 type OwnOptions struct {
 	ElectionTimeout *[2]raft.Micros `json:"electionTimeout,omitempty"`
 	Heartbeat       *raft.Micros    `json:"heartbeat,omitempty"`

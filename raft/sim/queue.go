@@ -25,8 +25,8 @@ const (
 	clientTurn
 )
 
-// queue contains the pending occurrences, ordered by time and then by when they were scheduled. Most new ones belong near one
-// end, so a sorted slice is faster than a heap.
+// queue contains the pending occurrences, ordered by time and then by when they were scheduled. Most new ones belong
+// near one end, so a sorted slice is faster than a heap.
 type queue struct {
 	list []occurrence
 	next int // index in list; earlier elements are done
@@ -54,8 +54,8 @@ func (q *queue) push(o occurrence) {
 	q.list = list
 }
 
-// pushFar inserts an occurrence that has many after it, such as the writes of a disk that hangs. It moves those before it instead,
-// if they are fewer and there is room.
+// pushFar inserts an occurrence that has many after it, such as the writes of a disk that hangs. It moves those before
+// it instead, if they are fewer and there is room.
 func (q *queue) pushFar(o occurrence) {
 	coming := q.pending()
 	before := sort.Search(len(coming), func(i int) bool { return o.at < coming[i].at })
@@ -104,6 +104,6 @@ func (q *queue) at() raft.Micros {
 
 func (q *queue) clone() queue { return queue{list: slices.Clone(q.pending())} }
 
-// QueueSteps counts the scheduling work that no event shows: keeping a long queue in order, and passing over the turns of busy
-// clients. A step takes about 100 ns. Only the difference between two calls on the same cluster is meaningful.
+// QueueSteps counts the scheduling work that no event shows: keeping a long queue in order, and passing over the turns
+// of busy clients. A step takes about 100 ns. Only the difference between two calls on the same cluster is meaningful.
 func (c *Cluster) QueueSteps() uint64 { return c.queue.steps }

@@ -9,8 +9,9 @@ import (
 	"raftplayground/raft"
 )
 
-// Refusal explains why a command was refused, as data: Code is the general kind and Cause the exact reason; the other fields are
-// its arguments. Codes and causes are stable. Causes lists the English sentences; the catalogues translate them.
+// Refusal explains why a command was refused, as data: Code is the general kind and Cause the exact reason; the other
+// fields are its arguments. Codes and causes are stable. Causes lists the English sentences; the catalogs translate
+// them.
 type Refusal struct {
 	Code   string
 	Cause  string // empty for a command that can't be parsed
@@ -32,8 +33,8 @@ const (
 	CodeImpossible    = "impossible"    // impossible in the current state
 )
 
-// Cause is a reason for refusals with its English sentence. {server}, {peer}, {count}, {client} and {key} are placeholders for
-// arguments; {count:ms} is a duration.
+// Cause is a reason for refusals with its English sentence. {server}, {peer}, {count}, {client} and {key} are
+// placeholders for arguments; {count:ms} is a duration.
 type Cause struct{ Name, Sentence string }
 
 // Causes returns all causes.
@@ -70,7 +71,8 @@ var causes = []Cause{
 	{"crashedAlready", "{server} has already crashed."},
 	{"running", "{server} is still running. Crash it first."},
 	{"formerCluster", "{server} still has data from before the cluster was rebuilt. Wipe its disk first."},
-	{"mayLose", "Rebuilding from {server} would lose committed entries ({count} in total). To go ahead anyway, set \"lose\": true."},
+	{"mayLose", "Rebuilding from {server} would lose committed entries ({count} in total). " +
+		"To go ahead anyway, set \"lose\": true."},
 	{"frozen", "{server} is frozen. Thaw it first."},
 	{"frozenAlready", "{server} is already frozen."},
 	{"notFrozen", "{server} is not frozen."},
@@ -114,7 +116,8 @@ var causes = []Cause{
 	{"goalName", "Lesson, step and goal names may only contain lowercase letters, digits and hyphens."},
 }
 
-// impossible refuses a command that is impossible now. about are the arguments of the cause: servers, a number or a client.
+// impossible refuses a command that is impossible now. about are the arguments of the cause: servers, a number or a
+// client.
 func impossible(cause string, about ...any) *Refusal { return refuse(CodeImpossible, cause, about...) }
 
 // unknown refuses a command for servers that do not exist.
@@ -144,14 +147,17 @@ func refuse(code, cause string, about ...any) *Refusal {
 func (r *Refusal) sentence() string {
 	i := slices.IndexFunc(causes, func(c Cause) bool { return c.Name == r.Cause })
 	holes := []string{
-		"{count:ms}", fmt.Sprintf("%v ms", float64(r.Count)/1000), "{count}", fmt.Sprint(r.Count), "{client}", r.Client.String(),
+		"{count:ms}", fmt.Sprintf("%v ms", float64(r.Count)/1000),
+		"{count}", fmt.Sprint(r.Count),
+		"{client}", r.Client.String(),
 	}
 	for i, name := range []string{"{server}", "{peer}"} {
 		if i < len(r.Servers) {
 			holes = append(holes, name, r.Servers[i].String())
 		}
 	}
-	// Searches try many commands that are refused, and building a strings.Replacer for each would cost more than the command.
+	// Searches try many commands that are refused, and building a strings.Replacer for each would cost more than the
+	// command.
 	sentence := causes[i].Sentence
 	for hole := range slices.Chunk(holes, 2) {
 		sentence = strings.ReplaceAll(sentence, hole[0], hole[1])

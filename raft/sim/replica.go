@@ -5,8 +5,9 @@ import (
 	"raftplayground/raft/memory"
 )
 
-// replica is the consensus algorithm on a server: raftReplica or paxosReplica. The server around it is the same for both: its clock, its disk,
-// its inbox, its state machine and the clients that wait. Times are those of the server's clock.
+// replica is the consensus algorithm on a server: raftReplica or paxosReplica. The server around it is the same for
+// both: its clock, its disk, its inbox, its state machine and the clients that wait. Times are those of the server's
+// clock.
 type replica interface {
 	// raft.Node and paxos.Node have these.
 	Deadline() raft.Micros

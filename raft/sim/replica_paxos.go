@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft"
 )
 
-// paxosReplica runs Multi-Paxos on a server. Node is nil while the server is crashed. On the disk, in states and in events that both
-// algorithms have, a ballot is a term and a slot is an index. An entry of term 0 is a gap.
+// paxosReplica runs Multi-Paxos on a server. Node is nil while the server is crashed. On the disk, in states and in
+// events that both algorithms have, a ballot is a term and a slot is an index. An entry of term 0 is a gap.
 type paxosReplica struct {
 	*paxos.Node
 	s     *server
@@ -37,8 +37,11 @@ func (p *paxosReplica) newNode(seed uint64, tracer paxos.Tracer) (*paxos.Node, e
 func (p *paxosReplica) options() paxos.Options {
 	settings := p.s.settings()
 	return paxos.Options{
-		ElectionTimeout: settings.ElectionTimeout, Heartbeat: settings.Heartbeat, MaxOpen: settings.MaxInFlight, Broken: settings.BrokenPaxos,
-		EagerCatchUp: !settings.Engine.pacesCatchUp(),
+		ElectionTimeout: settings.ElectionTimeout,
+		Heartbeat:       settings.Heartbeat,
+		MaxOpen:         settings.MaxInFlight,
+		Broken:          settings.BrokenPaxos,
+		EagerCatchUp:    !settings.Engine.pacesCatchUp(),
 	}
 }
 
@@ -46,8 +49,14 @@ func (p *paxosReplica) configure() error { return p.Configure(p.s.now(), p.optio
 
 func (p *paxosReplica) receive(m *Message) {
 	if err := p.Step(p.s.now(), m.Paxos); err != nil {
-		v := Violation{Property: "possibleMessages", Servers: []raft.NodeID{m.Paxos.From, m.Paxos.To}, Term: raft.Term(m.Paxos.Ballot), Index: raft.Index(m.Paxos.Slot)}
-		p.s.c.reportViolation(p.s.id, v.Contradicts("impossibleMessage", "server", p.s.id, "peer", m.Paxos.From, "error", err.Error()))
+		v := Violation{
+			Property: "possibleMessages",
+			Servers:  []raft.NodeID{m.Paxos.From, m.Paxos.To},
+			Term:     raft.Term(m.Paxos.Ballot),
+			Index:    raft.Index(m.Paxos.Slot),
+		}
+		p.s.c.reportViolation(p.s.id,
+			v.Contradicts("impossibleMessage", "server", p.s.id, "peer", m.Paxos.From, "error", err.Error()))
 	}
 	p.handleReady()
 }
@@ -60,7 +69,12 @@ func (p *paxosReplica) handleReady() {
 	}
 	rd, ok := p.Ready()
 	if save := rd.Save; save != nil {
-		s.disk.begin(s, &raft.Save{Seq: save.Seq, HardState: raft.HardState{CurrentTerm: raft.Term(save.Promised)}, From: raft.Index(save.From), Entries: entriesOf(save.Entries)})
+		s.disk.begin(s, &raft.Save{
+			Seq:       save.Seq,
+			HardState: raft.HardState{CurrentTerm: raft.Term(save.Promised)},
+			From:      raft.Index(save.From),
+			Entries:   entriesOf(save.Entries),
+		})
 	}
 	s.sleepUntil(p.Deadline())
 	if !ok {
@@ -90,17 +104,27 @@ func (p *paxosReplica) proposeNoOp() error {
 	return err
 }
 
-// read takes a slot of its own for each read. Once that is applied, so is everything that was chosen before the read began.
+// read takes a slot of its own for each read. Once that is applied, so is everything that was chosen before the read
+// began.
 func (p *paxosReplica) read(m *ClientMessage) (waitingClient, bool) {
 	return p.start(m, paxos.NoOp, nil)
 }
 
 func (p *paxosReplica) start(m *ClientMessage, kind paxos.EntryKind, data []byte) (waitingClient, bool) {
 	slot, ballot, err := p.Propose(p.s.now(), kind, data)
-	return waitingClient{index: raft.Index(slot), term: raft.Term(ballot), key: keyOfRead(m), op: m.clientOp}, err == nil
+	return waitingClient{
+		index: raft.Index(slot),
+		term:  raft.Term(ballot),
+		key:   keyOfRead(m),
+		op:    m.clientOp,
+	}, err == nil
 }
 
-var paxosRoles = [...]raft.Role{paxos.Follower: raft.Follower, paxos.Preparing: raft.Candidate, paxos.Leader: raft.Leader}
+var paxosRoles = [...]raft.Role{
+	paxos.Follower:  raft.Follower,
+	paxos.Preparing: raft.Candidate,
+	paxos.Leader:    raft.Leader,
+}
 
 func (p *paxosReplica) role() (raft.Role, raft.Term) {
 	return paxosRoles[p.Role()], raft.Term(p.Promised())
@@ -111,9 +135,20 @@ func (p *paxosReplica) status() raft.Status { return p.statusOf(p.Node) }
 func (p *paxosReplica) statusOf(n *paxos.Node) raft.Status {
 	was := n.Status()
 	return raft.Status{
-		Role: paxosRoles[was.Role], CurrentTerm: raft.Term(was.Promised), Leader: was.Leader, CommitIndex: raft.Index(was.Chosen), LastApplied: p.s.applied,
-		Log: entriesOf(was.Log), Conf: raft.Conf{Voters: p.s.c.founders()}, Granted: was.Promises, Refused: was.Refusals,
-		Election: was.Election, Heartbeat: was.Beat, Quorum: raft.Alarm{Deadline: raft.Never}, Campaigns: true, Durable: p.s.disk.lastIndex(),
+		Role:        paxosRoles[was.Role],
+		CurrentTerm: raft.Term(was.Promised),
+		Leader:      was.Leader,
+		CommitIndex: raft.Index(was.Chosen),
+		LastApplied: p.s.applied,
+		Log:         entriesOf(was.Log),
+		Conf:        raft.Conf{Voters: p.s.c.founders()},
+		Granted:     was.Promises,
+		Refused:     was.Refusals,
+		Election:    was.Election,
+		Heartbeat:   was.Beat,
+		Quorum:      raft.Alarm{Deadline: raft.Never},
+		Campaigns:   true,
+		Durable:     p.s.disk.lastIndex(),
 	}
 }
 
@@ -147,9 +182,18 @@ func (p *paxosReplica) ahead() (slots []raft.Index) {
 }
 
 var paxosKinds = [...]Kind{
-	paxos.FactTimerSet: TimerSet, paxos.FactTimerFired: TimerFired, paxos.FactTimerStopped: TimerStopped, paxos.FactBallot: TermChanged,
-	paxos.FactRole: RoleChanged, paxos.FactFollow: Followed, paxos.FactPromise: Promised, paxos.FactTally: Tallied, paxos.FactPropose: Proposed,
-	paxos.FactAccept: Accepted, paxos.FactChosen: Chosen, paxos.FactIgnored: Ignored,
+	paxos.FactTimerSet:     TimerSet,
+	paxos.FactTimerFired:   TimerFired,
+	paxos.FactTimerStopped: TimerStopped,
+	paxos.FactBallot:       TermChanged,
+	paxos.FactRole:         RoleChanged,
+	paxos.FactFollow:       Followed,
+	paxos.FactPromise:      Promised,
+	paxos.FactTally:        Tallied,
+	paxos.FactPropose:      Proposed,
+	paxos.FactAccept:       Accepted,
+	paxos.FactChosen:       Chosen,
+	paxos.FactIgnored:      Ignored,
 }
 
 // TracePaxos converts the node's facts to events.
@@ -180,7 +224,8 @@ func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 	}
 }
 
-// reasonOf returns the reason of an event. Kinds that Raft also has get a different reason, so that the catalogs can describe them differently.
+// reasonOf returns the reason of an event. Kinds that Raft also has get a different reason, so that the catalogs can
+// describe them differently.
 func reasonOf(f *paxos.Fact) string {
 	switch {
 	case f.Kind == paxos.FactBallot && f.Peer != raft.None:
@@ -207,8 +252,18 @@ func reasonOf(f *paxos.Fact) string {
 // commonFact converts a fact that both algorithms report to a raft.Fact.
 func commonFact(f *paxos.Fact) *raft.Fact {
 	common := &raft.Fact{
-		Timer: f.Timer, Deadline: f.Deadline, Waited: f.Waited, Peer: f.Peer, Granted: f.OK, Term: raft.Term(f.Ballot), FromTerm: raft.Term(f.From),
-		OwnTerm: raft.Term(f.Own), FromRole: paxosRoles[f.FromRole], Role: paxosRoles[f.Role], Servers: f.Servers, Majority: raft.Majority{Needed: f.Needed, Voters: f.Voters},
+		Timer:    f.Timer,
+		Deadline: f.Deadline,
+		Waited:   f.Waited,
+		Peer:     f.Peer,
+		Granted:  f.OK,
+		Term:     raft.Term(f.Ballot),
+		FromTerm: raft.Term(f.From),
+		OwnTerm:  raft.Term(f.Own),
+		FromRole: paxosRoles[f.FromRole],
+		Role:     paxosRoles[f.Role],
+		Servers:  f.Servers,
+		Majority: raft.Majority{Needed: f.Needed, Voters: f.Voters},
 	}
 	switch f.Kind {
 	case paxos.FactTimerSet:

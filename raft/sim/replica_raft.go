@@ -86,7 +86,8 @@ func (r *raftReplica) receive(message *Message) {
 	}
 	if err := r.Step(s.now(), m); err != nil {
 		v := Violation{Property: "possibleMessages", Servers: []raft.NodeID{m.From, m.To}, Term: m.Term, Index: m.Index}
-		s.c.reportViolation(s.id, v.Contradicts("impossibleMessage", "server", s.id, "peer", m.From, "error", err.Error()))
+		s.c.reportViolation(s.id,
+			v.Contradicts("impossibleMessage", "server", s.id, "peer", m.From, "error", err.Error()))
 	}
 	r.handleReady()
 }
@@ -138,8 +139,14 @@ func (r *raftReplica) install(snapshot *raft.Snapshot) {
 	s := r.s
 	s.applied = snapshot.Index
 	if err := s.machine.Restore(snapshot.Data); err != nil {
-		v := Violation{Property: "wholeSnapshots", Servers: []raft.NodeID{s.id}, Index: snapshot.Index, Term: snapshot.Term}
-		s.c.reportViolation(s.id, v.Contradicts("snapshotBroken", "server", s.id, "index", snapshot.Index, "error", err.Error()))
+		v := Violation{
+			Property: "wholeSnapshots",
+			Servers:  []raft.NodeID{s.id},
+			Index:    snapshot.Index,
+			Term:     snapshot.Term,
+		}
+		s.c.reportViolation(s.id,
+			v.Contradicts("snapshotBroken", "server", s.id, "index", snapshot.Index, "error", err.Error()))
 	}
 	s.c.emit(Event{Kind: Loaded, Server: s.id, Snapshot: snapshot, Machine: s.machine.Values()})
 }

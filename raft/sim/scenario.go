@@ -18,8 +18,8 @@ const ScenarioVersion = 1
 // MaxActions bounds the actions in a scenario.
 const MaxActions = 100_000
 
-// Scenario describes a run: the initial configuration, the user's actions and the duration. Replaying it produces the same events
-// and, at Until, the same Hash.
+// Scenario describes a run: the initial configuration, the user's actions and the duration. Replaying it produces the
+// same events and, at Until, the same Hash.
 type Scenario struct {
 	Version int      `json:"version"`
 	Engine  Engine   `json:"engine"`
@@ -28,8 +28,8 @@ type Scenario struct {
 	Config  Config   `json:"config"`
 	Start   *Start   `json:"start,omitempty"`
 	Actions []Action `json:"actions"`
-	// Broken are the rules that are turned off at some time of the run. This follows from Config and Actions. It is repeated here
-	// so that nobody mistakes the run for correct Raft.
+	// Broken are the rules that are turned off at some time of the run. This follows from Config and Actions. It is
+	// repeated here so that nobody mistakes the run for correct Raft.
 	Broken raft.RuleSet `json:"broken,omitzero"`
 	Until  raft.Micros  `json:"until"`
 	Hash   string       `json:"hash,omitempty"`
@@ -40,8 +40,15 @@ type Scenario struct {
 // Scenario returns the run so far. actions are those that Do has accepted.
 func (c *Cluster) Scenario(actions []Action) Scenario {
 	s := Scenario{
-		Version: ScenarioVersion, Engine: max(c.initial.Engine, 1), Seed: c.initial.Seed, Servers: c.initial.Servers, Config: c.initial, Start: c.initial.Start,
-		Actions: append([]Action{}, actions...), Until: c.now, Hash: c.Hash(),
+		Version: ScenarioVersion,
+		Engine:  max(c.initial.Engine, 1),
+		Seed:    c.initial.Seed,
+		Servers: c.initial.Servers,
+		Config:  c.initial,
+		Start:   c.initial.Start,
+		Actions: append([]Action{}, actions...),
+		Until:   c.now,
+		Hash:    c.Hash(),
 	}
 	s.Broken = s.Breaks()
 	return s
@@ -147,7 +154,8 @@ func (s *Scenario) validate() error {
 	var before raft.Micros
 	for i, a := range s.Actions {
 		if a.At < before {
-			return fmt.Errorf("action %d: its time (%d) is earlier than the previous action's (%d); sort the actions by time", i+1, a.At, before)
+			return fmt.Errorf("action %d: its time (%d) is earlier than the previous action's (%d); "+
+				"sort the actions by time", i+1, a.At, before)
 		}
 		before = a.At
 	}
@@ -176,8 +184,8 @@ const maxUntil raft.Micros = 24 * 3600 * 1e6
 // ErrHash means that the final state differs from the one recorded in the scenario.
 var ErrHash = errors.New("the final state does not match the scenario's hash")
 
-// Run replays the scenario. It stops at an impossible action, and fails with ErrHash if the final state differs. The cluster is
-// returned in any case, as far as the run got.
+// Run replays the scenario. It stops at an impossible action, and fails with ErrHash if the final state differs. The
+// cluster is returned in any case, as far as the run got.
 func (s Scenario) Run(observe func(*Event), checkers ...Checker) (*Cluster, error) {
 	c, err := New(s.Begin(), observe, checkers...)
 	if err != nil {

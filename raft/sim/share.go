@@ -5,9 +5,9 @@ import (
 	"raftplayground/raft/memory"
 )
 
-// Share lets the cluster use the memory of another cluster's longest log for equal parts of its own logs and disks. It is for
-// long-lived clones of one run: otherwise each would keep its own array for every server from before the arrays grew. The
-// cluster's state does not change.
+// Share lets the cluster use the memory of another cluster's longest log for equal parts of its own logs and disks. It
+// is for long-lived clones of one run: otherwise each would keep its own array for every server from before the arrays
+// grew. The cluster's state does not change.
 func (c *Cluster) Share(with *Cluster) {
 	if c.cfg.Algorithm != Raft {
 		return
@@ -83,8 +83,8 @@ func (c *Cluster) CheckerSteps() uint64 {
 	return steps
 }
 
-// Memory adds an estimate of the memory that grows with the run or with the number of servers. Memory shared by several clusters
-// counts once per ledger. Checkers are included if they have a method Memory.
+// Memory adds an estimate of the memory that grows with the run or with the number of servers. Memory shared by several
+// clusters counts once per ledger. Checkers are included if they have a method Memory.
 func (c *Cluster) Memory(l *memory.Ledger) {
 	l.Add(memory.SizeOf[Cluster]())
 	memory.AddSlice(l, c.queue.list)

@@ -7,10 +7,11 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// Start is the initial state of a run that does not begin with empty disks, as after a power failure of all machines: memory and
-// network are empty. It must not be modified after a run has started from it.
+// Start is the initial state of a run that does not begin with empty disks, as after a power failure of all machines:
+// memory and network are empty. It must not be modified after a run has started from it.
 type Start struct {
-	// Servers are all servers, S1 first. The first Config.Servers of them are the founding members, the others joined later.
+	// Servers are all servers, S1 first. The first Config.Servers of them are the founding members, the others joined
+	// later.
 	Servers []ServerStart `json:"servers"`
 	// Cuts are the cut links as pairs of from and to.
 	Cuts [][2]raft.NodeID `json:"cuts,omitempty"`
@@ -51,9 +52,9 @@ const (
 	maxStartNumber  = 1 << 40
 )
 
-// Durable returns a configuration that continues this run after a power failure of all machines. It contains the disks, which
-// servers are crashed, and all settings: cuts, options and the workload. Everything in memory, in flight or being written is
-// lost: messages, roles, timers and the clients' plans. The new run begins at time 0.
+// Durable returns a configuration that continues this run after a power failure of all machines. It contains the disks,
+// which servers are crashed, and all settings: cuts, options and the workload. Everything in memory, in flight or being
+// written is lost: messages, roles, timers and the clients' plans. The new run begins at time 0.
 func (c *Cluster) Durable() Config {
 	cfg := c.cfg
 	cfg.Network = c.net.Network
@@ -63,7 +64,14 @@ func (c *Cluster) Durable() Config {
 	}
 	for _, s := range c.servers {
 		found := s.disk.contents()
-		server := ServerStart{HardState: found.HardState, Log: found.Entries, Options: s.own, Crashed: !s.up(), Joined: s.joins && s.id <= raft.NodeID(cfg.Servers), Former: s.former}
+		server := ServerStart{
+			HardState: found.HardState,
+			Log:       found.Entries,
+			Options:   s.own,
+			Crashed:   !s.up(),
+			Joined:    s.joins && s.id <= raft.NodeID(cfg.Servers),
+			Former:    s.former,
+		}
 		if found.Snapshot != nil {
 			server.Snapshot = c.snapshotStart(found.Snapshot)
 		}
@@ -84,7 +92,7 @@ func (c *Cluster) snapshotStart(s *raft.Snapshot) *SnapshotStart {
 	return &SnapshotStart{s.Index, s.Term, s.Conf, machine.Values(), machine.Sessions()}
 }
 
-// begin initialises disks, network and clients from a start.
+// begin initializes disks, network and clients from a start.
 func (c *Cluster) begin(from *Start) {
 	for i := range from.Servers {
 		s := &from.Servers[i]
@@ -96,7 +104,12 @@ func (c *Cluster) begin(from *Start) {
 			if s.Snapshot.Index > c.committed.last {
 				c.committed.add(position{s.Snapshot.Index, s.Snapshot.Term})
 			}
-			d.snapshot = &raft.Snapshot{Index: s.Snapshot.Index, Term: s.Snapshot.Term, Conf: s.Snapshot.Conf, Data: machine.Snapshot()}
+			d.snapshot = &raft.Snapshot{
+				Index: s.Snapshot.Index,
+				Term:  s.Snapshot.Term,
+				Conf:  s.Snapshot.Conf,
+				Data:  machine.Snapshot(),
+			}
 		}
 		set(&d.write, s.Write)
 		c.servers[i].own = s.Options
@@ -128,8 +141,8 @@ func (c *Cluster) begin(from *Start) {
 	}
 }
 
-// serials returns the number of each client's last request on any disk. Clients must continue after it, because a reused number
-// would be taken for a duplicate.
+// serials returns the number of each client's last request on any disk. Clients must continue after it, because a
+// reused number would be taken for a duplicate.
 func (s *Start) serials() (last [maxClients]uint64) {
 	note := func(session, serial uint64) {
 		i := kv.ClientOf(session) - 1

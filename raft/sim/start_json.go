@@ -70,7 +70,16 @@ type confFile struct {
 
 // MarshalJSON implements json.Marshaler.
 func (s ServerStart) MarshalJSON() ([]byte, error) {
-	f := serverFile{CurrentTerm: s.HardState.CurrentTerm, VotedFor: s.HardState.VotedFor, Write: s.Write, Rate: s.Rate, Options: s.Options, Crashed: s.Crashed, Joined: s.Joined, Former: s.Former}
+	f := serverFile{
+		CurrentTerm: s.HardState.CurrentTerm,
+		VotedFor:    s.HardState.VotedFor,
+		Write:       s.Write,
+		Rate:        s.Rate,
+		Options:     s.Options,
+		Crashed:     s.Crashed,
+		Joined:      s.Joined,
+		Former:      s.Former,
+	}
 	if s.Snapshot != nil {
 		f.Snapshot = snapshotFileOf(s.Snapshot)
 	}
@@ -90,7 +99,15 @@ func (s *ServerStart) UnmarshalJSON(raw []byte) error {
 	if err := decodeStrictly(raw, &f); err != nil {
 		return err
 	}
-	*s = ServerStart{HardState: raft.HardState{CurrentTerm: f.CurrentTerm, VotedFor: f.VotedFor}, Write: f.Write, Rate: f.Rate, Options: f.Options, Crashed: f.Crashed, Joined: f.Joined, Former: f.Former}
+	*s = ServerStart{
+		HardState: raft.HardState{CurrentTerm: f.CurrentTerm, VotedFor: f.VotedFor},
+		Write:     f.Write,
+		Rate:      f.Rate,
+		Options:   f.Options,
+		Crashed:   f.Crashed,
+		Joined:    f.Joined,
+		Former:    f.Former,
+	}
 	var last raft.Index
 	if f.Snapshot != nil {
 		snapshot, err := f.Snapshot.snapshot()
@@ -117,7 +134,8 @@ func snapshotFileOf(s *SnapshotStart) *snapshotFile {
 	for _, session := range s.Sessions {
 		if named := sessionFileOf(session.ID); named.Session != 0 || session != (kv.Session{ID: session.ID}) {
 			result := session.Result
-			f.Clients = append(f.Clients, clientFile{named, session.Used, session.Serial, result.Outcome.String(), result.Value})
+			f.Clients = append(f.Clients,
+				clientFile{named, session.Used, session.Serial, result.Outcome.String(), result.Value})
 		}
 	}
 	return f
@@ -218,7 +236,14 @@ func (f *entryFile) entry() (raft.Entry, error) {
 		}
 		session, err := command.id()
 		e.Kind = raft.Normal
-		e.Data = kv.Command{Op: op, Session: session, Serial: command.Serial, Key: command.Key, Value: command.Value, Expect: command.Expect}.Encode()
+		e.Data = kv.Command{
+			Op:      op,
+			Session: session,
+			Serial:  command.Serial,
+			Key:     command.Key,
+			Value:   command.Value,
+			Expect:  command.Expect,
+		}.Encode()
 		return e, err
 	}
 	return e, fmt.Errorf("type: got %.40q, but must be noop, config, write, cas, delete or register", f.Type)

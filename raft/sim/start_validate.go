@@ -13,7 +13,8 @@ import (
 // validate returns an error if the start is invalid for a run with this configuration.
 func (s *Start) validate(cfg *Config) error {
 	if n := len(s.Servers); n < cfg.Servers || n > MaxServers {
-		return fmt.Errorf(`start: lists %d servers, but must list between %d (the value of "servers") and %d`, n, cfg.Servers, MaxServers)
+		return fmt.Errorf(`start: lists %d servers, but must list between %d (the value of "servers") and %d`,
+			n, cfg.Servers, MaxServers)
 	}
 	entries, keys := 0, 0
 	for i := range s.Servers {
@@ -39,7 +40,8 @@ func (s *Start) validate(cfg *Config) error {
 			return fmt.Errorf("start: workload: %w", err)
 		}
 		if w.Clients == 0 {
-			return fmt.Errorf("start: workload: clients: must be between 1 and %d; omit the workload if you don't want clients", maxClients)
+			return fmt.Errorf("start: workload: clients: must be between 1 and %d; "+
+				"omit the workload if you don't want clients", maxClients)
 		}
 	}
 	for i, link := range s.Cuts {
@@ -120,7 +122,9 @@ func (s *ServerStart) validate(cfg *Config, servers int) error {
 				continue
 			}
 		case e.Term == 0 || e.Term < before.Term || e.Term > term:
-			return fmt.Errorf("log: entry %d: the term is %d, but must be between %d (terms never decrease) and %d (currentTerm)", e.Index, e.Term, max(before.Term, 1), term)
+			return fmt.Errorf("log: entry %d: the term is %d, "+
+				"but must be between %d (terms never decrease) and %d (currentTerm)",
+				e.Index, e.Term, max(before.Term, 1), term)
 		}
 		if err := validateEntry(e, cfg, servers); err != nil {
 			return fmt.Errorf("log: entry %d: %w", e.Index, err)
@@ -181,7 +185,8 @@ func validateSession(session uint64, cfg *Config, last raft.Index) error {
 	case cfg.Sessions == 0 && opened != 0:
 		return errors.New(`session: session numbers require the "sessions" option`)
 	case cfg.Sessions > 0 && (opened < 1 || opened > last):
-		return fmt.Errorf("session: got %d, but must be the index of the session's register entry, between 1 and %d", opened, last)
+		return fmt.Errorf("session: got %d, but must be the index of the session's register entry, between 1 and %d",
+			opened, last)
 	}
 	return nil
 }
@@ -193,7 +198,8 @@ func (s *SnapshotStart) validate(cfg *Config, currentTerm raft.Term, servers int
 	case s.Term < 1 || s.Term > currentTerm:
 		return fmt.Errorf("lastIncludedTerm: got %d, but must be between 1 and %d (currentTerm)", s.Term, currentTerm)
 	case cfg.Sessions > 0 && len(s.Sessions) > cfg.Sessions:
-		return fmt.Errorf(`clients: lists %d sessions, but the "sessions" option allows only %d`, len(s.Sessions), cfg.Sessions)
+		return fmt.Errorf(`clients: lists %d sessions, but the "sessions" option allows only %d`,
+			len(s.Sessions), cfg.Sessions)
 	}
 	if err := validateConf(&s.Conf, servers); err != nil {
 		return fmt.Errorf("config: %w", err)

@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft"
 )
 
-// State contains everything that a view needs to draw a moment. docs/reference/state.md describes its JSON. It is a copy that stays
-// valid.
+// State contains everything that a view needs to draw a moment. docs/reference/state.md describes its JSON. It is a
+// copy that stays valid.
 type State struct {
 	Now             raft.Micros       `json:"now"`
 	Hash            string            `json:"hash"`
@@ -29,7 +29,7 @@ type State struct {
 	Contact         raft.NodeID       `json:"contact,omitempty"`
 	Workload        *Workload         `json:"workload,omitempty"`
 	Operations      []Operation       `json:"operations"`
-	Waiting         []WaitingState    `json:"waiting,omitempty"` // operations that wait for an idle client, oldest first
+	Waiting         []WaitingState    `json:"waiting,omitempty"` // queued for an idle client, oldest first
 	Violations      []json.RawMessage `json:"violations"`        // their events
 }
 
@@ -64,7 +64,7 @@ type ServerState struct {
 	// What an observer of the run knows, although the server may not.
 	Forgotten   *ForgottenState `json:"forgotten,omitempty"`
 	Ineffective []raft.Index    `json:"ineffective,omitempty"` // the latest entries that it applied without effect
-	Replaced    bool            `json:"replaced,omitempty"`    // it still thinks it's the leader, but a later term has had one
+	Replaced    bool            `json:"replaced,omitempty"`    // it still leads, but a later term has had a leader
 	Wiped       bool            `json:"wiped,omitempty"`       // its disk was wiped at some time
 }
 
@@ -152,10 +152,25 @@ func (c *Cluster) State() State {
 // StateWithoutHash is State with an empty Hash. With long logs, the hash takes far longer than all the rest.
 func (c *Cluster) StateWithoutHash() State {
 	s := State{
-		Now: c.now, Algorithm: c.cfg.Algorithm, Seed: c.cfg.Seed,
-		ElectionTimeout: c.cfg.ElectionTimeout, Heartbeat: c.cfg.Heartbeat, Options: OptionsState{c.cfg}, Broken: append(c.cfg.Broken.Names(), c.cfg.BrokenPaxos.Names()...), Network: c.net.Network, DiskWrite: c.cfg.DiskWrite,
-		Founders: c.founders(), Servers: []ServerState{}, Messages: []FlightState{}, Cuts: c.cuts(), Links: append([]Link{}, c.net.links...), Manual: c.manual, Contact: c.contact,
-		Operations: append([]Operation{}, c.ops.recent...), Waiting: c.Waiting(), Violations: append([]json.RawMessage{}, c.violationEvents...),
+		Now:             c.now,
+		Algorithm:       c.cfg.Algorithm,
+		Seed:            c.cfg.Seed,
+		ElectionTimeout: c.cfg.ElectionTimeout,
+		Heartbeat:       c.cfg.Heartbeat,
+		Options:         OptionsState{c.cfg},
+		Broken:          append(c.cfg.Broken.Names(), c.cfg.BrokenPaxos.Names()...),
+		Network:         c.net.Network,
+		DiskWrite:       c.cfg.DiskWrite,
+		Founders:        c.founders(),
+		Servers:         []ServerState{},
+		Messages:        []FlightState{},
+		Cuts:            c.cuts(),
+		Links:           append([]Link{}, c.net.links...),
+		Manual:          c.manual,
+		Contact:         c.contact,
+		Operations:      append([]Operation{}, c.ops.recent...),
+		Waiting:         c.Waiting(),
+		Violations:      append([]json.RawMessage{}, c.violationEvents...),
 	}
 	slices.Sort(s.Broken)
 	if w := c.workload; w.Clients > 0 {
@@ -171,6 +186,7 @@ func (c *Cluster) StateWithoutHash() State {
 }
 
 func (s *server) state() ServerState {
+	initial := &s.c.initial
 	state := ServerState{
 		Server: s.id, Status: StatusCrashed, Role: raft.Follower.String(),
 		CurrentTerm: s.disk.hard.CurrentTerm, VotedFor: s.disk.hard.VotedFor,
@@ -179,7 +195,7 @@ func (s *server) state() ServerState {
 		Disk:    DiskState{s.disk.hard.CurrentTerm, s.disk.hard.VotedFor, s.disk.lastIndex(), s.disk.write},
 		Rate:    s.clock.wireRate(),
 		Former:  s.former,
-		Joined:  s.c.initial.Start != nil && int(s.id) <= s.c.initial.Servers && s.c.initial.Start.Servers[s.id-1].Joined,
+		Joined:  initial.Start != nil && int(s.id) <= initial.Servers && initial.Start.Servers[s.id-1].Joined,
 		Inbox:   s.inbox(),
 		Machine: map[string]string{},
 	}
@@ -214,8 +230,8 @@ func (s *server) state() ServerState {
 	return state
 }
 
-// logState ends a log at its last entry. A Multi-Paxos server also has a slot for a value that it has only asked about, but
-// no event reports that slot.
+// logState ends a log at its last entry. A Multi-Paxos server also has a slot for a value that it has only asked about,
+// but no event reports that slot.
 func logState(log []raft.Entry) LogState {
 	for len(log) > 0 && isGap(&log[len(log)-1]) {
 		log = log[:len(log)-1]

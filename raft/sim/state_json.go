@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// AppendJSON appends the same JSON as json.Marshal. After a long run most of it is logs, which are nearly equal on all servers:
-// each entry is encoded once and then copied.
+// AppendJSON appends the same JSON as json.Marshal. After a long run most of it is logs, which are nearly equal on all
+// servers: each entry is encoded once and then copied.
 func (s *State) AppendJSON(b []byte) ([]byte, error) {
 	w := stateWriter{logWriter{entry: writtenEntry}}
 	return w.fields(b, reflect.ValueOf(s).Elem())

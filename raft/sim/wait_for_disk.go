@@ -2,11 +2,12 @@ package sim
 
 import "raftplayground/raft"
 
-// With Config.WaitForDisk, a server works like etcd (server/etcdserver/raft.go), where a single loop fires the timers, sends the
-// messages and syncs the log. While that loop waits for a write, the node still handles what arrives, but nobody collects its
-// output. The next round of the loop then sends and saves all of it at once.
+// With Config.WaitForDisk, a server works like etcd (server/etcdserver/raft.go), where a single loop fires the timers,
+// sends the messages and syncs the log. While that loop waits for a write, the node still handles what arrives, but
+// nobody collects its output. The next round of the loop then sends and saves all of it at once.
 
-// WaitsForDisk reports whether a server is held up by a pending write, so that it sends nothing and its timers don't fire.
+// WaitsForDisk reports whether a server is held up by a pending write, so that it sends nothing and its timers don't
+// fire.
 func (c *Cluster) WaitsForDisk(id raft.NodeID) bool { return c.server(id).waitsForDisk() }
 
 func (s *server) waitsForDisk() bool { return len(s.disk.writes) > 0 && s.syncsInLoop() }
@@ -28,8 +29,8 @@ func (s *server) sleepUntil(deadline raft.Micros) {
 	}
 }
 
-// catchUpOnTimers fires the timers that came due during a write. That can't wait for the next tick, because a busy server begins
-// another write first and would never send a heartbeat.
+// catchUpOnTimers fires the timers that came due during a write. That can't wait for the next tick, because a busy
+// server begins another write first and would never send a heartbeat.
 func (s *server) catchUpOnTimers() {
 	if s.syncsInLoop() && len(s.disk.writes) == 0 && !s.c.manual && s.replica.Deadline() <= s.now() {
 		s.replica.Tick(s.now())

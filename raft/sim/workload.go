@@ -7,9 +7,9 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// Workload defines the operations that clients start by themselves. Clients C1 to C<Clients> take turns and start one operation
-// per turn. If a client is still busy at its turn, it starts the next operation when it is done; further turns until then are
-// skipped.
+// Workload defines the operations that clients start by themselves. Clients C1 to C<Clients> take turns and start one
+// operation per turn. If a client is still busy at its turn, it starts the next operation when it is done; further
+// turns until then are skipped.
 type Workload struct {
 	Clients int     `json:"clients"` // 1 to 9; 0 only in the zero value, which means no workload
 	Rate    float64 `json:"rate"`    // operations per second of cluster time, by all clients together
@@ -30,7 +30,8 @@ func (w Workload) Validate() error {
 	case w.Clients < 0 || w.Clients > maxClients:
 		return wrong("clients", "got %d, but must be between 0 and %d", w.Clients, maxClients)
 	case w.Clients > 0 && !(w.Rate >= minRate && w.Rate <= maxRate):
-		return wrong("rate", "got %v, but must be between %v and %v operations per simulated second", w.Rate, minRate, maxRate)
+		return wrong("rate", "got %v, but must be between %v and %v operations per simulated second",
+			w.Rate, minRate, maxRate)
 	case !isFraction(w.Reads):
 		return wrong("reads", "got %v, but must be the fraction of reads, between 0 and 1", w.Reads)
 	case !isLevel(w.Level):
@@ -41,12 +42,14 @@ func (w Workload) Validate() error {
 	return nil
 }
 
-// period returns the time between two turns of a client. It is rounded to whole microseconds, so that all machines agree.
+// period returns the time between two turns of a client. It is rounded to whole microseconds, so that all machines
+// agree.
 func (w *Workload) period() raft.Micros {
 	return raft.Micros(1e6 * float64(w.Clients) / w.Rate)
 }
 
-// setWorkload makes the first clients take part in the workload, and the others no longer. Operations in progress continue.
+// setWorkload makes the first clients take part in the workload, and the others no longer. Operations in progress
+// continue.
 func (c *Cluster) setWorkload(w Workload) {
 	c.workload = w
 	for len(c.clients) < w.Clients {
@@ -91,7 +94,8 @@ func (cl *client) catchUp() {
 	}
 }
 
-// startWorkloadOperation starts the next operation of the workload. Values are derived from the operation's id, so each is written only once.
+// startWorkloadOperation starts the next operation of the workload. Values are derived from the operation's id, so each
+// is written only once.
 func (cl *client) startWorkloadOperation() {
 	c, w := cl.c, &cl.c.workload
 	r := clientRequest{Op: kv.Put, Key: string(workloadKeys[c.random.Between(0, int64(w.Keys-1))])}

@@ -118,7 +118,9 @@ func (t *Timeline) Fork() error {
 
 func (t *branchTree) mayFork() error {
 	if len(t.branches) >= t.limits.Branches {
-		return refuse(CodeTooLarge, "this cluster has reached the limit of %d branches; continue from the end of an existing branch", t.limits.Branches)
+		return refuse(CodeTooLarge,
+			"this cluster has reached the limit of %d branches; continue from the end of an existing branch",
+			t.limits.Branches)
 	}
 	return nil
 }
@@ -130,7 +132,13 @@ func (pl *player) fork() error {
 	// The parent is the branch that contains the present position. It is an ancestor of the current branch if that
 	// forked later.
 	here := pl.cur.position()
-	b := &branch{id: ID(len(pl.tree.branches) + 1), parent: pl.cur.owner(), fork: here, end: here, marked: pl.cur.cluster.Seq()}
+	b := &branch{
+		id:     ID(len(pl.tree.branches) + 1),
+		parent: pl.cur.owner(),
+		fork:   here,
+		end:    here,
+		marked: pl.cur.cluster.Seq(),
+	}
 	pl.tree.branches = append(pl.tree.branches, b)
 	pl.version++
 	pl.cur.path, pl.cur.goalsAhead = b.path(), nil
@@ -140,7 +148,8 @@ func (pl *player) fork() error {
 
 func (t *branchTree) branch(id ID) (*branch, error) {
 	if id < 1 || int(id) > len(t.branches) {
-		return nil, refuse(CodeUnknownBranch, "branch %d does not exist; this cluster has branches 1 to %d", id, len(t.branches))
+		return nil, refuse(CodeUnknownBranch, "branch %d does not exist; this cluster has branches 1 to %d",
+			id, len(t.branches))
 	}
 	return t.branches[id-1], nil
 }

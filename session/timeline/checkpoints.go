@@ -200,8 +200,8 @@ func (s *checkpointStore) thinOut() bool {
 	return true
 }
 
-// Thin frees memory by leaving one checkpoint in about this many events. Every moment stays reachable, but moves take longer.
-// Playing and moving add checkpoints as usual afterward.
+// Thin frees memory by leaving one checkpoint in about this many events. Every moment stays reachable, but moves take
+// longer. Playing and moving add checkpoints as usual afterward.
 func (t *Timeline) Thin(spacing uint64) {
 	s := &t.store
 	if s.near != nil && !s.near.halfway {
@@ -210,8 +210,8 @@ func (t *Timeline) Thin(spacing uint64) {
 	s.spread(spacing, s.peak())
 }
 
-// peak returns the largest checkpoint, if it is much larger than the present cluster. A move can return there at any time, so
-// its memory must not look free.
+// peak returns the largest checkpoint, if it is much larger than the present cluster. A move can return there at any
+// time, so its memory must not look free.
 func (s *checkpointStore) peak() (largest *checkpoint) {
 	most := 2 * bytesOf(s.cur.cluster)
 	for _, b := range s.tree.branches {

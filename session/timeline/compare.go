@@ -12,7 +12,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Comparison is the point where two branches diverge and how their ends differ; docs/reference/time-travel.md describes its JSON.
+// Comparison is the point where two branches diverge and how their ends differ; docs/reference/time-travel.md describes
+// its JSON.
 type Comparison struct {
 	A       Side         `json:"a"`
 	B       Side         `json:"b"`

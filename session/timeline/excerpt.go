@@ -72,7 +72,8 @@ func (e *Excerpt) Start() *sim.Cluster {
 	return e.part.cur.cluster
 }
 
-// Replay calls see, unless it is nil, for each event, and returns the cluster after the last one. It may be called once.
+// Replay calls see, unless it is nil, for each event, and returns the cluster after the last one. It may be called
+// once.
 func (e *Excerpt) Replay(ctx context.Context, see func(*sim.Event)) (*sim.Cluster, error) {
 	return e.part.Cluster(ctx, see)
 }

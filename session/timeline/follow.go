@@ -15,17 +15,27 @@ var ErrTooLong = errors.New("the run is too long")
 // Follow is FollowContext without a context.
 //
 // Deprecated: Use [FollowContext], which can be canceled.
-func Follow(run sim.Scenario, most uint64, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
-	return FollowContext(context.Background(), run, most, limits, observe, checkers...)
+func Follow(
+	run sim.Scenario, maxEvents uint64, limits Limits, observe func(*sim.Event), checkers ...sim.Checker,
+) (*Timeline, error) {
+	return FollowContext(context.Background(), run, maxEvents, limits, observe, checkers...)
 }
 
 // FollowContext creates a timeline from a scenario, at the scenario's end. Its only branch has the scenario's actions.
-// It fails as Scenario.Run does, including with sim.ErrHash, and stops when ctx ends. If the run has more than `most`
-// events, exceeds the limits or uses up the work budget in ctx, the error wraps ErrTooLong. As in Rebuild, the observer
-// is not called for the scenario's events.
-func FollowContext(ctx context.Context, run sim.Scenario, most uint64, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
+// It fails as Scenario.Run does, including with sim.ErrHash, and stops when ctx ends. If the run has more than
+// maxEvents events, exceeds the limits or uses up the work budget in ctx, the error wraps ErrTooLong. As in Rebuild,
+// the observer is not called for the scenario's events.
+func FollowContext(
+	ctx context.Context,
+	run sim.Scenario,
+	maxEvents uint64,
+	limits Limits,
+	observe func(*sim.Event),
+	checkers ...sim.Checker,
+) (*Timeline, error) {
 	if len(run.Actions) > limits.Actions {
-		return nil, fmt.Errorf("%w: it has %d actions, but the limit is %d", ErrTooLong, len(run.Actions), limits.Actions)
+		return nil, fmt.Errorf("%w: it has %d actions, but the limit is %d",
+			ErrTooLong, len(run.Actions), limits.Actions)
 	}
 	end := Position{run.Until, len(run.Actions)}
 	tree := Tree{
@@ -35,10 +45,12 @@ func FollowContext(ctx context.Context, run sim.Scenario, most uint64, limits Li
 	meter := budget.From(ctx)
 	t, err := rebuild(meter, func(t *Timeline) error {
 		switch c := t.player.cur.cluster; {
-		case c.Seq() > most:
-			return fmt.Errorf("%w: after %d µs it has %d events, but the limit is %d", ErrTooLong, c.Now(), c.Seq(), most)
+		case c.Seq() > maxEvents:
+			return fmt.Errorf("%w: after %d µs it has %d events, but the limit is %d",
+				ErrTooLong, c.Now(), c.Seq(), maxEvents)
 		case int(c.LastIndex()) > limits.Entries:
-			return fmt.Errorf("%w: after %d µs a log has %d entries, but the limit is %d", ErrTooLong, c.Now(), c.LastIndex(), limits.Entries)
+			return fmt.Errorf("%w: after %d µs a log has %d entries, but the limit is %d",
+				ErrTooLong, c.Now(), c.LastIndex(), limits.Entries)
 		}
 		err := meter.Check(t.player.cur.cluster)
 		if errors.Is(err, budget.ErrExceeded) {

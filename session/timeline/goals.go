@@ -23,7 +23,8 @@ type Referee interface {
 	GoalFound(ID, Goal)
 }
 
-// Appoint sets the referee. Call it again when the referee starts to look for other goals, which makes all scouts stale.
+// Appoint sets the referee. Call it again when the referee starts to look for other goals, which makes all scouts
+// stale.
 func (t *Timeline) Appoint(r Referee) {
 	t.player.referee = r
 	t.player.version++
@@ -79,7 +80,14 @@ func (pl *player) judge() error {
 
 // emit emits a goal event through the cluster.
 func (c *cursor) emit(g Goal) error {
-	return c.cluster.Do(sim.Action{At: g.At, Do: sim.DoGoal, Lesson: g.Lesson, Step: g.Step, Goal: g.Goal, Missed: g.Missed})
+	return c.cluster.Do(sim.Action{
+		At:     g.At,
+		Do:     sim.DoGoal,
+		Lesson: g.Lesson,
+		Step:   g.Step,
+		Goal:   g.Goal,
+		Missed: g.Missed,
+	})
 }
 
 // emitAgain emits the recorded goals of the present position.
@@ -94,8 +102,8 @@ func (c *cursor) emitAgain() error {
 	return nil
 }
 
-// loadGoalsAhead loads the goals recorded after a checkpoint. A checkpoint is created after the goals of its own position
-// were emitted, except at the beginning of the run.
+// loadGoalsAhead loads the goals recorded after a checkpoint. A checkpoint is created after the goals of its own
+// position were emitted, except at the beginning of the run.
 func (c *cursor) loadGoalsAhead(from Position) {
 	c.goalsAhead = goalsOn(c.path)
 	for len(c.goalsAhead) > 0 && from != (Position{}) && !from.Before(c.goalsAhead[0].Position) {

@@ -50,7 +50,8 @@ func (pl *player) target(id ID, at raft.Micros) (*branch, Position, error) {
 	case at == Now:
 		return b, b.end, nil
 	case at < 0 || at > b.end.At:
-		return nil, Position{}, refuse(CodeImpossible, "branch %d runs from 0 to %d µs, so %d µs is out of range", id, b.end.At, at)
+		return nil, Position{}, refuse(CodeImpossible, "branch %d runs from 0 to %d µs, so %d µs is out of range",
+			id, b.end.At, at)
 	}
 	return b, Position{at, math.MaxInt}, nil
 }
@@ -65,7 +66,9 @@ func (m *Moment) Cluster(ctx context.Context, see func(*sim.Event)) (*sim.Cluste
 }
 
 // ClusterInSteps is like Cluster, and calls between after each step. between may copy the cluster, but not change it.
-func (m *Moment) ClusterInSteps(ctx context.Context, see func(*sim.Event), between func(*sim.Cluster)) (*sim.Cluster, error) {
+func (m *Moment) ClusterInSteps(
+	ctx context.Context, see func(*sim.Event), between func(*sim.Cluster),
+) (*sim.Cluster, error) {
 	m.observe = see
 	// Give up as soon as the remaining events can't fit into the budget, instead of using it up first.
 	meter := budget.From(ctx)

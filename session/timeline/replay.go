@@ -33,14 +33,19 @@ func (t *Timeline) Replay(id ID, after uint64, whole bool) (*Replay, error) {
 	for base.seq > after && base != t.store.root {
 		base = nearest(b.path(), justBefore(base.at))
 	}
-	return &Replay{segment: segmentFrom(snapshotPath(b), base, to), first: t.store.root.first, after: after, count: last - base.seq}, nil
+	return &Replay{
+		segment: segmentFrom(snapshotPath(b), base, to),
+		first:   t.store.root.first,
+		after:   after,
+		count:   last - base.seq,
+	}, nil
 }
 
 // Length returns a lower bound for the number of events that the replay simulates.
 func (r *Replay) Length() uint64 { return r.count }
 
-// Events calls yield for each event in order, encoded as in docs/reference/events.md. It stops when ctx ends or yield fails,
-// and returns that error. yield must not retain the bytes. Events may be called once.
+// Events calls yield for each event in order, encoded as in docs/reference/events.md. It stops when ctx ends or yield
+// fails, and returns that error. yield must not retain the bytes. Events may be called once.
 func (r *Replay) Events(ctx context.Context, yield func(event []byte) error) error {
 	var failed error
 	var buf []byte
@@ -82,8 +87,8 @@ type segment struct {
 	meter *budget.Meter // nil until the segment runs
 }
 
-// run simulates up to the end of the segment, or until stop, if not nil, returns true after a turn. It fails when ctx ends
-// or its budget is used up. All replays outside the timeline go through here.
+// run simulates up to the end of the segment, or until stop, if not nil, returns true after a turn. It fails when ctx
+// ends or its budget is used up. All replays outside the timeline go through here.
 func (s *segment) run(ctx context.Context, stop func() bool) error {
 	s.open()
 	if s.meter == nil {

@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Rest frees the cluster of the present position, which takes most of a young run's memory. Until Wake, no other method may
-// be called. Rest does nothing if that wouldn't save memory, or if Wake would need more than budget.Inline.
+// Rest frees the cluster of the present position, which takes most of a young run's memory. Until Wake, no other method
+// may be called. Rest does nothing if that wouldn't save memory, or if Wake would need more than budget.Inline.
 func (t *Timeline) Rest() {
 	if t.rest != nil || t.player.referee != nil {
 		return
@@ -32,7 +32,8 @@ type resting struct {
 	base *checkpoint
 }
 
-// isCheap reports whether the position can be replayed within budget.Inline. The cost of an event varies by a factor of thousands, so this runs a trial replay.
+// isCheap reports whether the position can be replayed within budget.Inline. The cost of an event varies by a factor of
+// thousands, so this runs a trial replay.
 func (r *resting) isCheap(cur *cursor) bool {
 	switch {
 	case r.base.first != nil && r.base.first.config.Start != nil: // loading the initial disks isn't metered

@@ -18,8 +18,8 @@ func NewSavepoint(t *Timeline) *Savepoint {
 	return &Savepoint{t, t.player.cur.clone(), b, *b, len(t.tree.branches), t.tree.actions}
 }
 
-// Restore returns to the saved position, and removes the action and the branch that were added since. Time that a move has
-// simulated stays recorded, with its goals. No scout or replay may have been prepared in between.
+// Restore returns to the saved position, and removes the action and the branch that were added since. Time that a move
+// has simulated stays recorded, with its goals. No scout or replay may have been prepared in between.
 func (p *Savepoint) Restore() error {
 	t, b := p.timeline, p.current
 	t.tree.branches = t.tree.branches[:p.branches]

@@ -6,8 +6,8 @@ import (
 	"raftplayground/raft"
 )
 
-// Each move comes in two forms. The Timeline's method moves at once. The Scout function only plans the move, so that its
-// simulation can run on another goroutine.
+// Each move comes in two forms. The Timeline's method moves at once. The Scout function only plans the move, so that
+// its simulation can run on another goroutine.
 
 // maxAhead is how far beyond a branch's end a move may go. maxAheadEvents limits the events that a search beyond the
 // end simulates. To go further, the user has to play the run.
@@ -26,7 +26,8 @@ func ScoutSeek(t *Timeline, at raft.Micros) *Scout {
 	case at < 0:
 		return refused(refuse(CodeImpossible, "can't seek to before the start of the run at 0 µs"))
 	case at > end+maxAhead:
-		return refused(refuse(CodeImpossible, "this branch has been simulated up to %d µs, and you can seek at most %d µs past that", end, maxAhead))
+		return refused(refuse(CodeImpossible,
+			"this branch has been simulated up to %d µs, and you can seek at most %d µs past that", end, maxAhead))
 	}
 	return newScout(t, t.player.current(), t.player.cur.after(at))
 }
@@ -64,8 +65,8 @@ func ScoutStepBack(t *Timeline) *Scout {
 	return s
 }
 
-// segmentBefore returns a segment that ends at a checkpoint of the current branch, and contains the last event or action up to
-// that checkpoint. It returns nil for the beginning of the run.
+// segmentBefore returns a segment that ends at a checkpoint of the current branch, and contains the last event or
+// action up to that checkpoint. It returns nil for the beginning of the run.
 func segmentBefore(t *Timeline, end *checkpoint) *segment {
 	if end == t.store.root {
 		return nil
@@ -98,7 +99,8 @@ func ScoutUndoLast(t *Timeline, count int) *Scout {
 		return refused(refuse(CodeImpossible, "there is no earlier command to undo"))
 	}
 	if count < 1 || count > cur.applied {
-		return refused(refuse(CodeImpossible, "the number of actions to undo must be from 1 to %d, not %d", cur.applied, count))
+		return refused(refuse(CodeImpossible, "the number of actions to undo must be from 1 to %d, not %d",
+			cur.applied, count))
 	}
 	first := cur.applied - count
 	return newScout(t, cur.branch(), Position{cur.timeOf(first), first}).thenFork()
@@ -138,8 +140,9 @@ func ScoutSwitch(t *Timeline, id ID) *Scout {
 	return newScout(t, b, b.end)
 }
 
-// Rewind moves to a position on a branch, or on the current one if id is 0. If commands were recorded after that position, it starts a
-// new branch, so that playing on doesn't repeat them. It returns a *sim.Refusal if the branch never passed through the position.
+// Rewind moves to a position on a branch, or on the current one if id is 0. If commands were recorded after that
+// position, it starts a new branch, so that playing on doesn't repeat them. It returns a *sim.Refusal if the branch
+// never passed through the position.
 func (t *Timeline) Rewind(id ID, to Position) error { return ScoutRewind(t, id, to).Move() }
 
 // ScoutRewind plans Rewind.
@@ -152,7 +155,8 @@ func ScoutRewind(t *Timeline, id ID, to Position) *Scout {
 		return refused(err)
 	}
 	if on := (cursor{path: b.path()}); b.end.Before(to) || !on.has(to) {
-		return refused(refuse(CodeImpossible, "branch %d has no moment at %d µs after %d commands", id, to.At, to.Actions))
+		return refused(refuse(CodeImpossible, "branch %d has no moment at %d µs after %d commands",
+			id, to.At, to.Actions))
 	}
 	s := newScout(t, b, to)
 	if to.Actions < b.actions() {

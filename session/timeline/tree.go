@@ -46,9 +46,25 @@ type TreeBranch struct {
 // Tree exports the timeline.
 func (t *Timeline) Tree() (Tree, error) {
 	cfg := t.player.cur.cluster.Config()
-	tree := Tree{Engine: cfg.Engine, Seed: cfg.Seed, Servers: cfg.Servers, Config: cfg, Start: cfg.Start, Current: t.Current(), Position: t.Position(), From: t.store.from}
+	tree := Tree{
+		Engine:   cfg.Engine,
+		Seed:     cfg.Seed,
+		Servers:  cfg.Servers,
+		Config:   cfg,
+		Start:    cfg.Start,
+		Current:  t.Current(),
+		Position: t.Position(),
+		From:     t.store.from,
+	}
 	for _, b := range t.tree.branches {
-		exported := TreeBranch{ID: b.id, Parent: b.describe().Parent, Parted: b.fork, Actions: []sim.Action{}, Goals: slices.Clone(b.goals), End: b.end}
+		exported := TreeBranch{
+			ID:      b.id,
+			Parent:  b.describe().Parent,
+			Parted:  b.fork,
+			Actions: []sim.Action{},
+			Goals:   slices.Clone(b.goals),
+			End:     b.end,
+		}
 		for i := range b.own.len() {
 			a, err := b.own.get(i)
 			if err != nil {
@@ -65,12 +81,21 @@ func (t *Timeline) Tree() (Tree, error) {
 // observer, and the other branches only when they are used. It returns an error if the tree is invalid or the current
 // branch can't be simulated as recorded, and the error of ctx if that ends first. It charges its work to the
 // server's budget in ctx, if there is one.
-func Rebuild(ctx context.Context, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
+func Rebuild(
+	ctx context.Context, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker,
+) (*Timeline, error) {
 	return RebuildWithProgress(ctx, func(*Timeline) {}, tree, limits, observe, checkers...)
 }
 
 // RebuildWithProgress is like Rebuild, but calls progress after each instant. progress may read and Thin the timeline.
-func RebuildWithProgress(ctx context.Context, progress func(*Timeline), tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
+func RebuildWithProgress(
+	ctx context.Context,
+	progress func(*Timeline),
+	tree Tree,
+	limits Limits,
+	observe func(*sim.Event),
+	checkers ...sim.Checker,
+) (*Timeline, error) {
 	meter := budget.From(ctx)
 	return rebuild(meter, func(t *Timeline) error {
 		progress(t)
@@ -78,7 +103,14 @@ func RebuildWithProgress(ctx context.Context, progress func(*Timeline), tree Tre
 	}, tree, limits, observe, checkers...)
 }
 
-func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
+func rebuild(
+	meter *budget.Meter,
+	stop func(*Timeline) error,
+	tree Tree,
+	limits Limits,
+	observe func(*sim.Event),
+	checkers ...sim.Checker,
+) (*Timeline, error) {
 	cfg := tree.Config
 	cfg.Engine = tree.Engine
 	cfg.Seed = tree.Seed
@@ -100,7 +132,8 @@ func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits 
 	}
 	c := cursor{path: current.path()}
 	if current.end.Before(tree.Position) || !c.has(tree.Position) {
-		return nil, fmt.Errorf("the current position (%d µs, %d actions) is not on branch %d", tree.Position.At, tree.Position.Actions, tree.Current)
+		return nil, fmt.Errorf("the current position (%d µs, %d actions) is not on branch %d",
+			tree.Position.At, tree.Position.Actions, tree.Current)
 	}
 	t.player.meter = meter
 	t.player.stop = func() error { return stop(t) }
@@ -113,8 +146,8 @@ func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits 
 		}
 	}
 	t.player.meter, t.player.stop = nil, nil
-	// A long move also ends on a clone, whose Memory leaves out the spare capacity of the logs. Without this, a run would count for
-	// more after a restart than before.
+	// A long move also ends on a clone, whose Memory leaves out the spare capacity of the logs. Without this, a run
+	// would count for more after a restart than before.
 	t.player.cur.cluster = t.player.cur.cluster.Clone(t.player.onEvent)
 	t.store.from = max(t.store.from, min(tree.From, tree.Position.At))
 	t.player.observe = observe
@@ -145,7 +178,8 @@ func (pl *player) addBranch(from *TreeBranch) error {
 		b.parent = parent
 		c := cursor{path: parent.path()}
 		if parent.end.Before(from.Parted) || from.Parted.Before(parent.fork) || !c.has(from.Parted) {
-			return fmt.Errorf("the fork point (%d µs, %d actions) is not on branch %d", from.Parted.At, from.Parted.Actions, from.Parent)
+			return fmt.Errorf("the fork point (%d µs, %d actions) is not on branch %d",
+				from.Parted.At, from.Parted.Actions, from.Parent)
 		}
 	}
 	last := from.Parted.At
@@ -164,7 +198,8 @@ func (pl *player) addBranch(from *TreeBranch) error {
 		return fmt.Errorf("the branch ends at %d µs, but the limit is %d", b.end.At, maxEnd)
 	}
 	if b.end.At < last || b.end.Actions != b.actions() {
-		return fmt.Errorf("the branch's end (%d µs, %d actions) is before its last action (%d µs, %d actions)", b.end.At, b.end.Actions, last, b.actions())
+		return fmt.Errorf("the branch's end (%d µs, %d actions) is before its last action (%d µs, %d actions)",
+			b.end.At, b.end.Actions, last, b.actions())
 	}
 	pl.tree.branches = append(pl.tree.branches, b)
 	pl.tree.actions += len(from.Actions)

@@ -18,14 +18,16 @@ import (
 // Client is the client side of a stream, for tests and load generators. One goroutine may read while another one sends.
 type Client struct{ conn *websocket.Conn }
 
-// Dial opens a stream at a ws: or http: URL. The header may contain an Origin. If the server does not upgrade the connection, the
-// error contains the status, and the response is returned as well.
+// Dial opens a stream at a ws: or http: URL. The header may contain an Origin. If the server does not upgrade the
+// connection, the error contains the status, and the response is returned as well.
 func Dial(ctx context.Context, url string, header http.Header) (*Client, *http.Response, error) {
 	return DialWith(ctx, nil, url, header)
 }
 
 // DialWith is like Dial, but sends the handshake with the given HTTP client.
-func DialWith(ctx context.Context, client *http.Client, url string, header http.Header) (*Client, *http.Response, error) {
+func DialWith(
+	ctx context.Context, client *http.Client, url string, header http.Header,
+) (*Client, *http.Response, error) {
 	conn, response, err := websocket.Dial(ctx, url, &websocket.DialOptions{
 		HTTPClient:      client,
 		HTTPHeader:      header,

@@ -11,13 +11,13 @@ import (
 const (
 	// maxQueuedCommands is how many commands may wait for an earlier one. At that point the viewer stops reading.
 	maxQueuedCommands = 32
-	// commandGrace is how long a command may keep running after its client has disconnected. A client may send a command
-	// and close the connection right away, so short commands must still take effect.
+	// commandGrace is how long a command may keep running after its client has disconnected. A client may send a
+	// command and close the connection right away, so short commands must still take effect.
 	commandGrace = 100 * time.Millisecond
 )
 
-// commandQueue runs a viewer's commands in order on a worker. That leaves the viewer's own goroutine free to read, so it
-// answers pings and notices a disconnect during a long command.
+// commandQueue runs a viewer's commands in order on a worker. That leaves the viewer's own goroutine free to read, so
+// it answers pings and notices a disconnect during a long command.
 type commandQueue struct {
 	workers *workerpool.Workers
 	onError func(error) // called for the first command that fails; all later ones are dropped

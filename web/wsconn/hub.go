@@ -1,8 +1,8 @@
 //lint:file-ignore SA1019 nhooyr.io/websocket is what this project was asked to use; its package is marked
-// deprecated in favour of github.com/coder/websocket, which has the same API.
+// deprecated in favor of github.com/coder/websocket, which has the same API.
 
-// Package wsconn sends the streams of sessions over WebSockets. Only this package imports the WebSocket library, so switching to
-// its successor means changing one import line in each file here.
+// Package wsconn sends the streams of sessions over WebSockets. Only this package imports the WebSocket library, so
+// switching to its successor means changing one import line in each file here.
 package wsconn
 
 import (
@@ -29,7 +29,8 @@ const Subprotocol = "raft-playground.v1"
 type Stream interface {
 	// Next waits for the next frame to send, which must not change afterwards. An error disconnects the viewer.
 	Next(ctx context.Context) ([]byte, error)
-	// Rest returns false if the caller should call Next. Otherwise there is nothing to send, and the stream calls wake once when that may have changed. wake must not block. This way, no goroutine has to wait for frames.
+	// Rest returns false if the caller should call Next. Otherwise there is nothing to send, and the stream calls wake
+	// once when that may have changed. wake must not block. This way, no goroutine has to wait for frames.
 	Rest(wake func()) bool
 	// Do handles a command. ctx is canceled shortly after the viewer disconnects. An error disconnects the viewer.
 	Do(ctx context.Context, raw []byte) error
@@ -39,12 +40,12 @@ type Stream interface {
 	Close()
 }
 
-// Local is a ResponseWriter whose client is in the same process, as in an exported site. It gets the stream itself instead of a
-// WebSocket, and must close it.
+// Local is a ResponseWriter whose client is in the same process, as in an exported site. It gets the stream itself
+// instead of a WebSocket, and must close it.
 type Local interface{ TakeStream(Stream) }
 
-// Hub keeps track of all viewers. http.Server does not close connections that have become WebSockets, so the hub has to do it
-// when the server stops.
+// Hub keeps track of all viewers. http.Server does not close connections that have become WebSockets, so the hub has to
+// do it when the server stops.
 type Hub struct {
 	log         *slog.Logger
 	timing      timing
@@ -70,8 +71,13 @@ type timing struct {
 // NewHub returns a hub. Its viewers may send frames of up to maxBytes.
 func NewHub(maxBytes int64, log *slog.Logger) *Hub {
 	return &Hub{
-		log:         log,
-		timing:      timing{write: 30 * time.Second, ping: 25 * time.Second, pong: 30 * time.Second, shutdown: 2 * time.Second},
+		log: log,
+		timing: timing{
+			write:    30 * time.Second,
+			ping:     25 * time.Second,
+			pong:     30 * time.Second,
+			shutdown: 2 * time.Second,
+		},
 		maxBytes:    maxBytes,
 		compressors: newCompressors(),
 		workers:     workerpool.New(),
@@ -98,12 +104,12 @@ func Upgradable(r *http.Request) error {
 	return fmt.Errorf("this WebSocket endpoint requires the subprotocol %s", Subprotocol)
 }
 
-// Serve upgrades the request and returns. The viewer runs on its own goroutines, because a waiting handler would keep the
-// request's memory. The stream is closed when the viewer disconnects. If Serve returns an error, it has answered the request and
-// closed the stream.
+// Serve upgrades the request and returns. The viewer runs on its own goroutines, because a waiting handler would keep
+// the request's memory. The stream is closed when the viewer disconnects. If Serve returns an error, it has answered
+// the request and closed the stream.
 //
-// w must be http.Server's own ResponseWriter or implement http.Hijacker, because the WebSocket library does not use Unwrap
-// methods.
+// w must be http.Server's own ResponseWriter or implement http.Hijacker, because the WebSocket library does not use
+// Unwrap methods.
 func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error {
 	if local, ok := w.(Local); ok {
 		local.TakeStream(stream)
@@ -130,7 +136,13 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 	conn.SetReadLimit(2 * h.maxBytes)
 	ctx, cancel := context.WithCancel(context.Background())
 	v := &viewer{
-		conn: conn, stream: stream, timing: h.timing, maxBytes: h.maxBytes, ctx: ctx, cancel: cancel, workers: h.workers,
+		conn:     conn,
+		stream:   stream,
+		timing:   h.timing,
+		maxBytes: h.maxBytes,
+		ctx:      ctx,
+		cancel:   cancel,
+		workers:  h.workers,
 		sender: sender{
 			conn: conn, transport: wrapper.transport, compressors: h.compressors,
 			compression: w.Header().Get("Sec-WebSocket-Extensions") != "",
@@ -152,8 +164,8 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 	return nil
 }
 
-// Drain tells all viewers that the server restarts and waits until they have disconnected. It cuts the connections that do not
-// answer soon, or when ctx ends: a sleeping phone never answers.
+// Drain tells all viewers that the server restarts and waits until they have disconnected. It cuts the connections that
+// do not answer soon, or when ctx ends: a sleeping phone never answers.
 func (h *Hub) Drain(ctx context.Context) {
 	defer h.workers.End()
 	h.mu.Lock()

@@ -21,18 +21,20 @@ func ParseOrigins(list string) (Origins, error) {
 		u, err := url.Parse(origin)
 		isWebURL := err == nil && u.Host != "" && (u.Scheme == "http" || u.Scheme == "https")
 		if !isWebURL || u.Scheme+"://"+u.Host != origin {
-			return nil, fmt.Errorf("invalid origin %q: use a scheme and host, such as https://course.example.org", origin)
+			return nil, fmt.Errorf("invalid origin %q: use a scheme and host, such as https://course.example.org",
+				origin)
 		}
 		origins = append(origins, origin)
 	}
 	return origins, nil
 }
 
-// Allow reports whether the page that sends the request may open a stream. The caller must have checked that the URL contains a
-// session's id.
+// Allow reports whether the page that sends the request may open a stream. The caller must have checked that the URL
+// contains a session's id.
 //
-// The check protects against pages that misuse a visitor's cookies. Streams use none, only the id in the URL. So "null", the
-// origin of sandboxed frames, is allowed: whoever knows the id may use it. Clients other than browsers send no Origin.
+// The check protects against pages that misuse a visitor's cookies. Streams use none, only the id in the URL. So
+// "null", the origin of sandboxed frames, is allowed: whoever knows the id may use it. Clients other than browsers send
+// no Origin.
 func (o Origins) Allow(r *http.Request) bool {
 	origin := r.Header.Get("Origin")
 	if origin == "" || origin == "null" {

@@ -6,11 +6,13 @@ import (
 	"sync"
 )
 
-// tabs has the latest connection of each browser tab. A command can be stuck in a connection that its page has given up, and
-// arrive after the page has reconnected and sent it again. Closing the old connection first keeps it from running twice.
+// tabs has the latest connection of each browser tab. A command can be stuck in a connection that its page has given
+// up, and arrive after the page has reconnected and sent it again. Closing the old connection first keeps it from
+// running twice.
 type tabs struct{ latest sync.Map }
 
-// tabKey identifies one tab's stream. It is a hash, so that a long URL doesn't stay in memory. The zero value is no tab.
+// tabKey identifies one tab's stream. It is a hash, so that a long URL doesn't stay in memory. The zero value is no
+// tab.
 type tabKey [sha256.Size]byte
 
 type tabConnection struct {

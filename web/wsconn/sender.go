@@ -15,14 +15,17 @@ import (
 )
 
 const (
-	// minCompressed is the minimum size of messages that are compressed on a slow connection. Below it, compression saves little.
+	// minCompressed is the minimum size of messages that are compressed on a slow connection. Below it, compression
+	// saves little.
 	minCompressed = 512
 	// alwaysCompressed is the minimum size of messages that are compressed on any connection if a compressor is free.
 	alwaysCompressed = 16 << 10
-	// maxCompressed is the maximum size of compressed messages. Viewers share a frame, but each holds its own compressed copy.
+	// maxCompressed is the maximum size of compressed messages. Viewers share a frame, but each holds its own
+	// compressed copy.
 	maxCompressed = 1 << 20
-	// chunkBytes is the size of the messages into which a long frame is split, if the client requests it. A browser's script sees
-	// a message only when it is complete, so without chunks it can't distinguish a slow connection from a dead one.
+	// chunkBytes is the size of the messages into which a long frame is split, if the client requests it. A browser's
+	// script sees a message only when it is complete, so without chunks it can't distinguish a slow connection from a
+	// dead one.
 	chunkBytes = 16 << 10
 )
 
@@ -33,7 +36,8 @@ const (
 	slowFor = time.Minute
 )
 
-// compressors limits concurrent compression: each compressor takes more than a megabyte, and the clusters need the CPU as well.
+// compressors limits concurrent compression: each compressor takes more than a megabyte, and the clusters need the CPU
+// as well.
 type compressors chan struct{}
 
 func newCompressors() compressors { return make(compressors, max(1, runtime.GOMAXPROCS(0)/2)) }
@@ -61,7 +65,8 @@ func (s *sender) send(ctx context.Context, frame []byte) error {
 	if !s.chunks || len(frame) <= chunkBytes {
 		return s.sendMessage(ctx, websocket.MessageText, frame)
 	}
-	if err := s.sendMessage(ctx, websocket.MessageText, fmt.Appendf(nil, `{"kind":"chunks","bytes":%d}`, len(frame))); err != nil {
+	header := fmt.Appendf(nil, `{"kind":"chunks","bytes":%d}`, len(frame))
+	if err := s.sendMessage(ctx, websocket.MessageText, header); err != nil {
 		return err
 	}
 	for chunk := range slices.Chunk(frame, chunkBytes) {
@@ -96,7 +101,8 @@ func (s *sender) sendUncompressed(ctx context.Context, kind websocket.MessageTyp
 	if !s.compression || len(text) < minCompressed {
 		return s.conn.Write(ctx, kind, text)
 	}
-	// The library compresses only if the first write of a message reaches its threshold, so a short first write avoids it.
+	// The library compresses only if the first write of a message reaches its threshold, so a short first write avoids
+	// it.
 	w, err := s.conn.Writer(ctx, kind)
 	if err != nil {
 		return err
@@ -109,8 +115,8 @@ func (s *sender) sendUncompressed(ctx context.Context, kind websocket.MessageTyp
 	return w.Close()
 }
 
-// acquireCompressor reports whether to compress a message, and reserves a compressor for it. On a slow connection it waits for a
-// free one; otherwise the message is sent uncompressed.
+// acquireCompressor reports whether to compress a message, and reserves a compressor for it. On a slow connection it
+// waits for a free one; otherwise the message is sent uncompressed.
 func (s *sender) acquireCompressor(size int) bool {
 	slow := s.slow()
 	worthCompressing := size >= alwaysCompressed || slow && size >= minCompressed

@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	// sendBuffer limits the system's send buffer per viewer. By default it grows to megabytes: then a slow connection looks like
-	// a dead one, and a slow viewer sees a state from a minute ago.
+	// sendBuffer limits the system's send buffer per viewer. By default it grows to megabytes: then a slow connection
+	// looks like a dead one, and a slow viewer sees a state from a minute ago.
 	sendBuffer = 64 << 10
 	// writeSize is how much data a client must accept within the stall timeout.
 	writeSize = 8 << 10
-	// readBuffer and writeBuffer are the sizes of the library's buffers for each connection. They can be small, because commands are short and transport collects the pieces of a short message.
+	// readBuffer and writeBuffer are the sizes of the library's buffers for each connection. They can be small, because
+	// commands are short and transport collects the pieces of a short message.
 	readBuffer, writeBuffer = 128, 128
 	// maxHeld bounds the answers to pings that wait for a slow connection.
 	maxHeld = 64 << 10
@@ -26,8 +27,8 @@ const (
 	length16 = 126
 )
 
-// transport is the connection below the WebSocket library. A write may take any time, but fails if the client makes no progress within
-// the stall timeout.
+// transport is the connection below the WebSocket library. A write may take any time, but fails if the client makes no
+// progress within the stall timeout.
 //
 // A Close frame is the last thing that it sends (RFC 6455, section 5.5.1), which the library doesn't ensure.
 type transport struct {
@@ -78,7 +79,8 @@ func (l *transport) Write(p []byte) (int, error) {
 	return size, nil
 }
 
-// Close implements net.Conn. If a Close frame is waiting behind other data, the connection stays open until release has sent it.
+// Close implements net.Conn. If a Close frame is waiting behind other data, the connection stays open until release has
+// sent it.
 func (l *transport) Close() error {
 	l.mu.Lock()
 	l.closing = l.holding && l.closeFrame.found
@@ -90,15 +92,17 @@ func (l *transport) Close() error {
 	return l.Conn.Close()
 }
 
-// hold buffers all writes until release, so that the pieces of a message are sent together. It also keeps a slow connection from tying up a compressor, which takes more than a megabyte until the library has written the whole message.
+// hold buffers all writes until release, so that the pieces of a message are sent together. It also keeps a slow
+// connection from tying up a compressor, which takes more than a megabyte until the library has written the whole
+// message.
 func (l *transport) hold() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.holding = true
 }
 
-// holdText is like hold followed by the library's Write of an uncompressed text message, which must be shorter than 64 KiB.
-// The library hands each frame to its timeout goroutine twice, and that takes a fifth of a busy server's CPU time.
+// holdText is like hold followed by the library's Write of an uncompressed text message, which must be shorter than 64
+// KiB. The library hands each frame to its timeout goroutine twice, and that takes a fifth of a busy server's CPU time.
 //
 // The library's control frames fit into writeBuffer, so they arrive in one write and can't be split by this frame.
 // holdText returns false and does nothing while such a write is in progress, or after a Close frame.
@@ -163,8 +167,8 @@ func (l *transport) write(p []byte) (int, error) {
 	return written, nil
 }
 
-// extendDeadline gives the next write at least the stall timeout. Moving a deadline is too expensive to do for every frame,
-// so it adds some slack.
+// extendDeadline gives the next write at least the stall timeout. Moving a deadline is too expensive to do for every
+// frame, so it adds some slack.
 func (l *transport) extendDeadline() error {
 	if time.Until(l.deadline) >= l.stallTimeout {
 		return nil
@@ -191,7 +195,9 @@ func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 		_ = tcp.SetWriteBuffer(sendBuffer) // if the system refuses, its buffer is larger
 	}
 	h.transport = &transport{Conn: conn, stallTimeout: h.stallTimeout}
-	return h.transport, bufio.NewReadWriter(smallReader(conn, rw.Reader), bufio.NewWriterSize(h.transport, writeBuffer)), nil
+	reader := smallReader(conn, rw.Reader)
+	writer := bufio.NewWriterSize(h.transport, writeBuffer)
+	return h.transport, bufio.NewReadWriter(reader, writer), nil
 }
 
 // smallReader returns a reader that holds what net/http has read beyond the request.

@@ -36,8 +36,8 @@ type viewer struct {
 	writing sync.WaitGroup
 }
 
-// closing is the code and reason for closing a connection. The zero value closes it without a handshake, because the client has
-// gone or does not respond.
+// closing is the code and reason for closing a connection. The zero value closes it without a handshake, because the
+// client has gone or does not respond.
 type closing struct {
 	code   websocket.StatusCode
 	reason string
@@ -133,7 +133,8 @@ func (v *viewer) abort() {
 	_ = v.transport.Conn.Close()
 }
 
-// keepAlive sends pings at intervals. It uses a timer instead of a goroutine, because there may be thousands of viewers.
+// keepAlive sends pings at intervals. It uses a timer instead of a goroutine, because there may be thousands of
+// viewers.
 func (v *viewer) keepAlive(ctx context.Context) (stop func()) {
 	var mu sync.Mutex
 	var timer *time.Timer
