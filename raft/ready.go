@@ -84,9 +84,5 @@ func (n *Node) Ready() (rd *Ready, ok bool) {
 		o.reads, o.lentReads = o.lentReads[:0], o.reads
 		rd.Reads = o.lentReads
 	}
-	return rd, rd.Save != nil || len(rd.Messages) > 0 || rd.hasStateMachineWork()
-}
-
-func (rd *Ready) hasStateMachineWork() bool {
-	return len(rd.Committed) > 0 || len(rd.Reads) > 0 || rd.Install != nil
+	return rd, rd.Save != nil || len(rd.Messages) > 0 || len(rd.Committed) > 0 || len(rd.Reads) > 0 || rd.Install != nil
 }

@@ -304,10 +304,11 @@ func (n *Node) report(r Rule, holds bool) {
 	if n.ruleFact == nil {
 		n.ruleFact = &Fact{Kind: FactRule}
 	}
-	n.ruleFact.Rule = r
-	n.ruleFact.Holds = holds
-	n.ruleFact.Broken = n.opt.Broken.Has(r)
-	n.tracer.Trace(n.ruleFact)
+	f := n.ruleFact
+	f.Rule = r
+	f.Holds = holds
+	f.Broken = n.opt.Broken.Has(r)
+	n.tracer.Trace(f)
 }
 
 // decisive returns r if it contributed to a decision and is not broken, otherwise NoRule. It is for the tracer.

@@ -11,16 +11,6 @@ import (
 //
 // They read the Node's state, so call them after the change that they report, unless a comment says otherwise.
 
-// traceTimerSet requires a tracer.
-func (n *Node) traceTimerSet(name Timer, deadline Micros, leader NodeID, rule Rule) {
-	f := n.blank(FactTimerSet)
-	f.Timer = name
-	f.Deadline = deadline
-	f.Peer = leader
-	f.Rule = rule
-	n.tracer.Trace(f)
-}
-
 func (n *Node) traceTimerStopped(name Timer) {
 	n.trace(Fact{Kind: FactTimerStopped, Timer: name})
 }
@@ -37,11 +27,8 @@ func (n *Node) traceElectionTimeout(why Reason, rule Rule) {
 	})
 }
 
-// traceHeartbeatTimeout must be called before the timer restarts.
+// traceHeartbeatTimeout requires a tracer, and must be called before the timer restarts.
 func (n *Node) traceHeartbeatTimeout(rule Rule) {
-	if n.tracer == nil {
-		return
-	}
 	f := n.blank(FactTimerFired)
 	f.Timer = HeartbeatTimer
 	f.Waited = n.now - n.heartbeatTimer.Set
