@@ -319,6 +319,9 @@ test("the diagram is moved by one finger, and zoomed by two", async ({ still }) 
   await lanes.scrollIntoViewIfNeeded();
   const box = await lanes.boundingBox();
   assert.ok(box !== null);
+  const buttons = v.page.locator('[data-name="timeline"] :is(.zoom button, [data-closes])');
+  const sides = await buttons.evaluateAll((all) => all.flatMap((one) => [one.clientWidth, one.clientHeight]));
+  assert.ok(sides.length > 0 && Math.min(...sides) >= 40, `the buttons fit a finger: ${sides}`);
   const finger = await v.context.newCDPSession(v.page);
   const y = box.y + box.height / 2;
   const touch = async (type: "touchStart" | "touchMove" | "touchEnd", ...xs: readonly number[]): Promise<void> => {

@@ -28,7 +28,7 @@ export function arrowCaptions(picture: Picture, rows: readonly Row[], { words, w
     if (left <= gutter || right >= size.width || y > size.height - foot - 4) return false;
     if (placed.some((one) => Math.abs(one.y - y) < lineHeight && touch(one, spot))) return false;
     if (rows.some((row) => isInTheWay(row, spot))) return false;
-    return news.filter((one) => crosses(one, y) && left < xAt(one, y) && xAt(one, y) < right).length <= 1;
+    return news.filter((one) => passesThrough(one, spot)).length <= 1;
   };
 
   const rank = ({ arrow }: DrawnArrow): number => Number(isReply(arrow.glyph));
@@ -61,7 +61,7 @@ function spotsFor(drawn: DrawnArrow, isLone: boolean, width: number, gaps: reado
 function isInTheWay({ y, boxes, symbols, captions }: Row, spot: Spot): boolean {
   const distance = Math.abs(y - spot.y);
   if (distance < lineHeight && [...captions, ...symbols].some((one) => touch(one, spot))) return true;
-  return distance < (barHeight + lineHeight) / 2 && boxes.some((one) => one.kind !== "crashed" && touch(one, spot));
+  return distance < barHeight && boxes.some((one) => one.kind !== "crashed" && touch(one, spot));
 }
 
 function longestByFan(arrows: readonly DrawnArrow[]): ReadonlyMap<Fan, DrawnArrow> {
@@ -77,6 +77,14 @@ function longestByFan(arrows: readonly DrawnArrow[]): ReadonlyMap<Fan, DrawnArro
 
 function touch(a: Extent, b: Extent): boolean {
   return a.left < b.right + 3 && b.left < a.right + 3;
+}
+
+function passesThrough(arrow: DrawnArrow, { left, right, y }: Spot): boolean {
+  const top = Math.max(y - lineHeight / 3, Math.min(arrow.y1, arrow.y2));
+  const bottom = Math.min(y + lineHeight / 3, Math.max(arrow.y1, arrow.y2));
+  if (top >= bottom) return false;
+  const xs = [xAt(arrow, top), xAt(arrow, bottom)];
+  return Math.min(...xs) < right && left < Math.max(...xs);
 }
 
 function crosses({ y1, y2 }: DrawnArrow, y: number): boolean {

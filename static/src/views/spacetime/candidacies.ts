@@ -24,12 +24,16 @@ export function standingOf({ bar, server, isStorm }: DrawnBar, chart: Chart, sho
 }
 
 function termsUsed({ start, end }: Bar, lane: Spans<Bar>, { wins }: Chart, shown: Micros): Standing | undefined {
-  let from = Infinity;
+  let first = Infinity;
   lane.visit(start + 1, end, ({ look, term }) => {
-    if (look === "candidate") from = term;
-    return from === Infinity;
+    if (look === "candidate") first = term;
+    return first === Infinity;
   });
+  if (start > shown || first === Infinity) return undefined;
   const won = [...wins].flatMap(([term, at]) => (at <= shown ? term : []));
+  // The storm began after the last winner, which may be long before the part that is in view.
+  const wonEarlier = won.filter((term) => term < first);
+  const from = wonEarlier.length > 0 ? Math.max(...wonEarlier) + 1 : first;
   const last = termAt(lane, Math.min(end - 1, shown));
   const isLastWasted = last !== termAt(lane, shown) && !won.includes(last);
   const to = isLastWasted ? last : last - 1;

@@ -147,7 +147,7 @@ test("competing candidates have their counts on the lanes", () => {
   const all = chart.servers.length;
   assert.deepEqual(
     captionsOf(made, wording, Infinity).map(({ text }) => text),
-    ["2 of 5 votes", `1 of ${all} votes`, "vote?"],
+    ["2 of 5 votes", `1 of ${all} votes`, "vote?", "vote?"],
   );
 });
 

@@ -54,6 +54,12 @@ test("however long the run, a picture has a bounded number of things in it", { s
   }
 });
 
+test("zoomed out, the true scale keeps its arrows while they can be told apart", () => {
+  const chart = long(10_000);
+  const arrowsAt = (width: number): number => picture(chart, scale(0, 200_000_000), { ...size, width }, "true", Infinity).arrows.length;
+  assert.deepEqual([arrowsAt(840), arrowsAt(340)], [200, 0]);
+});
+
 test("what is pointed at is drawn at any zoom, even a heartbeat", () => {
   const chart = long(1000);
   const drawn = (...pointedAt: readonly number[]): readonly unknown[] => {

@@ -21,7 +21,7 @@ import type { Caption } from "./row";
 type Ask = (request: object) => Promise<{ state: State; events: Event[] }>;
 type Drawing = Picture & { readonly captions: readonly Caption[]; readonly texts: readonly string[] };
 
-const wording = { words: translator(en, "en"), widthOf: (text: string) => 7 * text.length };
+const wording = { words: translator(en, "en"), widthOf: (text: string) => 6.2 * text.length };
 
 class Run {
   readonly chart: Chart;
@@ -116,7 +116,19 @@ const scripts: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     assert.equal(count(last, /^terms \d–\d\d, no winner$/), 1, String(last?.texts));
     const asked = last?.arrows.flatMap(({ arrow }) => (arrow.start > 1_000_000 && arrow.election?.term) || []);
     assert.equal(new Set(asked).size, 1, "only the first election is drawn");
+    const counted = (shown: number): number => {
+      const texts = captionsOf(last as Drawing, wording, shown).map(({ text }) => text);
+      return Number(/–(\d+), no winner/.exec(String(texts))?.[1] ?? 0);
+    };
+    for (const shown of [4_000_000, 7_000_000]) {
+      const begun = run.events.flatMap((one) => (one.kind === "term" && one.at <= shown ? one.to : []));
+      const uncounted = Math.max(...begun) - counted(shown);
+      assert.ok(uncounted >= 1 && uncounted <= 4, `at ${shown}, ${uncounted} terms aren't counted as failed`);
+    }
+    assert.equal(counted(1_000_000), 0, "the storm is yet to come");
     await run.do({ do: "network", latency: 10_000 }, 2500);
+    const whole = run.screens(120, 14).at(-1);
+    assert.ok(count(whole, /(terms |T)2–\d\d/) > 0, `zoomed out: ${whole?.texts}`);
   },
   async patience(run) {
     await run.do({ do: "network", latency: 300_000, jitter: 200_000 }, 3000);
@@ -186,6 +198,10 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
         await script(run);
         const screens = run.screens();
         for (const screen of screens) checkScreen(run, screen);
+        for (const overview of run.screens(64, 14)) {
+          checkScreen(run, overview);
+          assert.deepEqual(overview.arrows, []);
+        }
         const drawn = screens.flatMap(({ arrows }) => arrows.map(({ arrow }) => arrow.election));
         for (const win of run.events) {
           if (win.kind !== "role" || win.to !== "leader") continue;
