@@ -76,6 +76,28 @@ test("a handle moves alone until it meets the other, and the lower one then take
   assert.deepEqual(dragged("heartbeat", [50], 0, 80), [80]);
 });
 
+test("the election timeout stays a range when it is raised in steps", () => {
+  for (const start of [
+    [150, 300],
+    [150, 150],
+    [10, 1000],
+  ] as const) {
+    let numbers: readonly number[] = start;
+    for (const stop of timeStops.filter((one) => one > start[0])) {
+      numbers = dragged("electionTimeout", numbers, 0, stop);
+      const [low, high = 0] = numbers;
+      assert.ok(low === stop && high >= 1.2 * stop, `${numbers} from ${start}`);
+    }
+  }
+});
+
+test("both ends of the election timeout can be set to one value on purpose", () => {
+  assert.deepEqual(dragged("electionTimeout", [150, 300], 1, 150), [150, 150]);
+  assert.deepEqual(dragged("electionTimeout", [150, 150], 0, 150), [150, 150]);
+  assert.deepEqual(typed("electionTimeout", [150, 300], 0, "300"), { numbers: [300, 300] });
+  assert.deepEqual(typed("electionTimeout", [150, 300], 1, "150"), { numbers: [150, 150] });
+});
+
 test("a typed minimum leaves the maximum alone unless it passes it, and a maximum below the minimum is refused", () => {
   assert.deepEqual(typed("electionTimeout", [150, 300], 0, "200"), { numbers: [200, 300] });
   assert.deepEqual(typed("electionTimeout", [150, 300], 0, "20000"), { numbers: [20_000, 40_000] });

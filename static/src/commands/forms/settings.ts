@@ -65,16 +65,16 @@ export function changeOf(name: Quantity, numbers: readonly number[]): Change {
 
 /**
  * The numbers after a handle has moved. The lower handle moves alone until it meets the upper one, and then takes it
- * along, so that one gesture moves a range. A timeout then keeps its proportions, because a range that is narrow for its
- * size splits votes (§5.2). Twice the minimum is wide enough.
+ * along, so that one gesture moves a range. A timeout's maximum then becomes twice its minimum, because timeouts without
+ * randomness split votes (§5.2). Only the upper handle closes that range.
  */
 export function dragged(name: Quantity, numbers: readonly number[], handle: number, to: number): readonly number[] {
   const [low = 0, high] = numbers;
   if (high === undefined) return [to];
   if (handle === 1) return [low, Math.max(low, to)];
-  if (to <= high || name === "latency") return [to, Math.max(to, high)];
-  const carried = Number((to * Math.min(2, high / low)).toPrecision(3));
-  return [to, Math.min(Math.max(to, carried), hourMs)];
+  const meets = to > low && stopOf(to) >= stopOf(high);
+  const pushed = meets && name === "electionTimeout" ? Math.min(2 * to, hourMs) : to;
+  return [to, Math.max(high, pushed)];
 }
 
 /** The numbers after one was typed, or why the text is refused. */
@@ -88,7 +88,10 @@ export function typed(
   const value = parseNumber(text, unit);
   if (!(value >= least && value <= most) || (unit === "" && !Number.isInteger(value)))
     return { refusal: [unit === "" ? "ui.settings.needsWhole" : "ui.settings.needsNumber", { least, most }] };
-  if (field === 1 && value < (numbers[0] ?? 0)) return { refusal: ["ui.settings.order"] };
+  const [low = 0, high] = numbers;
+  if (field === 1 && value < low) return { refusal: ["ui.settings.order"] };
+  // Unlike a handle, a typed minimum doesn't land on the maximum in passing.
+  if (field === 0 && high !== undefined && value <= high) return { numbers: [value, high] };
   return { numbers: dragged(name, numbers, field, value) };
 }
 
