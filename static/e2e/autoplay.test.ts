@@ -32,13 +32,6 @@ test("a first visitor times out a server, writes and crashes it, without touchin
   assert.deepEqual(await places(), before, "the four moves keep their places");
 });
 
-test("Explore on your own starts the first election", async ({ visit }) => {
-  const v = await visit();
-  await v.paused();
-  await v.button("ui.tour.explore").click();
-  await v.playing();
-});
-
 test("an action on the ring plays after a link, Undo, a rewind and a return, but waits after Pause", async ({
   visit,
   program,

@@ -107,6 +107,18 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
   await main(v).getByText(words("ui.tour.button.elect")).waitFor();
 });
 
+test("skipping the tour leads straight to the running cluster, and back to the welcome", async ({ visit }) => {
+  const v = await visit();
+  await slowDown(v);
+  await v.button("ui.tour.explore").click();
+  const headline = await v.page.waitForFunction(() => document.querySelector("pg-narration h2")?.textContent);
+  assert.notEqual((await headline.jsonValue())?.trim(), words("ui.front.title"));
+  assert.equal(await v.page.locator(".doors:visible").count(), 0);
+  await v.playing();
+  await v.button("ui.tour.resume").click();
+  await main(v).getByText(words("ui.tour.button.elect")).waitFor();
+});
+
 test("a double tap acts once, on the tour and after it", async ({ visit }) => {
   const v = await visit(undefined, { viewport: { width: 360, height: 560 }, hasTouch: true });
   await slowDown(v);
