@@ -16,7 +16,7 @@ import { isShort } from "../short";
 import { captionOf } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
-import { storyteller, type ToldStory, tell } from "./story";
+import { placeOfPoint, storyteller, type ToldStory, tell } from "./story";
 import { type Run, verdicts } from "./story-conditions";
 
 /** What a line says that it didn't say before it was extended. */
@@ -34,12 +34,12 @@ const languages = {
   paxos: [translator(inPaxos(en, enPaxos), "en"), translator(inPaxos(zh, zhPaxos), "zh")],
 } as const;
 
-function textOf({ title, lines, point, tally }: ToldStory): string {
-  return [
-    title,
-    ...lines.map((line) => (line === point ? `> ${line.text}` : line.text)),
-    ...(tally ? [tally] : []),
-  ].join(" / ");
+/** The card's texts, in the order in which it shows them. */
+function textOf(story: ToldStory): string {
+  const { title, lines, point, tally } = story;
+  const texts = lines.filter((line) => line !== point).map(({ text }) => text);
+  if (point) texts.splice(placeOfPoint(story), 0, `> ${point.text}`);
+  return [title, ...texts, ...(tally ? [tally] : [])].join(" / ");
 }
 
 /** Plays a run, and calls `report` for each thing that it checks. Returns the last card. */

@@ -213,6 +213,8 @@ function memberChange({ server, entries }: EventOf<"append">, before: State): Cl
   const members = [...voters, ...learners, ...learnersNext];
   const added = members.filter((name) => membership(old, name) === "outside");
   const removed = [...old.voters, ...(old.learners ?? [])].filter((name) => !members.includes(name));
-  if (added.length > 0 === removed.length > 0) return { kind: "reconfigure", servers: voters };
+  const staying = members.filter((name) => !added.includes(name));
+  const changesRoles = staying.some((name) => voters.includes(name) !== old.voters.includes(name));
+  if (changesRoles || added.length > 0 === removed.length > 0) return { kind: "reconfigure", servers: voters };
   return added.length > 0 ? { kind: "add", servers: added } : { kind: "remove", servers: removed };
 }
