@@ -126,10 +126,9 @@ test("what fired before the page's own past is listed too, and leads there", asy
   await v.page.route(/\/events(\?.*)?$/, async (route) => (late ? route.abort() : route.continue()));
   await v.page.reload();
   await v.paused();
-  await v.page.locator("pg-next .more").click();
-  await v.dialog.locator('[data-experiment="rule"]').click();
+  await v.open("rules");
   late = false;
-  await v.dialog.locator('li[data-rule="startElection"] button').click();
+  await v.page.locator('pg-figure [data-rule="startElection"]').click();
   const page = v.page.locator("pg-rule dialog[open]");
   const row = page.locator(`[data-part="fired"] [data-seq="${first.seq}"]`);
   await row.waitFor();
@@ -139,13 +138,13 @@ test("what fired before the page's own past is listed too, and leads there", asy
   assert.equal(await v.page.locator("dialog[open]").count(), 0);
 });
 
-test("switches are on while a rule is followed, and a rule whose switch would do nothing has none", async ({ still }) => {
+test("switches are on while a rule is followed, and a rule whose switch would do nothing isn't listed", async ({ still }) => {
   const v = await still();
   await v.page.locator("pg-next .more").click();
   await v.dialog.locator('[data-experiment="rule"]').click();
   await v.dialog.locator('li[data-rule="logUpToDate"]', { hasText: words("ui.rules.ifBroken") }).waitFor();
   assert.equal(await v.dialog.locator("[role=switch]:not(:checked)").count(), 0);
-  assert.equal(await v.dialog.locator("li[data-rule]:not(:has([role=switch]))").count(), 10);
+  assert.equal(await v.dialog.locator("li[data-rule]:not(:has([role=switch]))").count(), 0);
   // The API and stored runs can still break such a rule. Then it can be restored.
   await v.act({ do: "break", rule: "heartbeat" });
   await v.dialog.locator('li[data-rule="heartbeat"] [role=switch]:not(:checked)').click();

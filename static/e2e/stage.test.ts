@@ -230,6 +230,7 @@ test("the side-by-side page follows a look into the past, and says when only one
   const leaders = v.page.locator('pg-ring [data-role="leader"]');
   await leaders.nth(1).waitFor();
   assert.equal(await v.page.locator("iframe").count(), 0);
+  assert.match(await v.page.locator("[data-step=crash]").innerText(), /^Crash S\d$/);
   await session.act({ do: "configure", preVote: true });
   await v.page.getByText(words("ui.stage.oneSide", { name: "Raft", what: words("deed.configure") })).waitFor();
   // The slider reaches back to the start once the run's past has loaded.

@@ -18,9 +18,8 @@ function formAfter(from: ReturnType<typeof state>, ...labels: readonly string[])
   }
   const [start] = clusterGroups(setup, false, acting({ state: from })).at(-2)?.actions ?? [];
   assert.ok(start?.intent.kind === "newCluster");
-  const form = setupForm(start.intent.setup);
-  assert.equal(start.label, form["config"] ? "Start again with the same settings" : "Start a new cluster");
-  return form;
+  assert.equal(start.label, "Start a new cluster");
+  return setupForm(start.intent.setup);
 }
 
 test("a new cluster keeps the choices that weren't changed", () => {

@@ -34,6 +34,16 @@ test("afterward there are four moves, which keep their places", () => {
   assert.equal(kinds(Object.fromEntries(names.map((name) => [name, { status: "crashed" }]))), "write (crash) (timeout) split");
 });
 
+test("side by side, the faults name their servers, because the clusters may have different leaders", () => {
+  const servers = names.map((name) => server(name, { currentTerm: 1, role: name === "S5" ? "leader" : "follower" }));
+  const labels = (isSideBySide: boolean): readonly string[] =>
+    nextSteps(acting({ state: state({ founders: names, servers }), isSideBySide }))
+      .filter(({ kind }) => kind === "crash" || kind === "split")
+      .map(({ label }) => label);
+  assert.deepEqual(labels(false), ["Crash the leader", "Split the network"]);
+  assert.deepEqual(labels(true), ["Crash S5", "Cut off S1 and S5"]);
+});
+
 test("the server to time out can reach a majority, and doesn't change with the timers", () => {
   const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
   for (const sign of [1, -1]) {

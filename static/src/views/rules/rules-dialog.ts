@@ -1,4 +1,4 @@
-// pg-rules: every rule of the algorithm, each to be broken and mended.
+// pg-rules: the rules that can be broken, each with its switch.
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
@@ -29,7 +29,8 @@ export class RulesDialog extends Dialog {
   protected override content(model: Model): TemplateResult {
     const { sections, words } = model;
     const { t } = words;
-    const rules = rulesOf(sections, this.#sought, this.#onTop, words);
+    const broken = [...this.#onTop, ...model.state.broken];
+    const rules = rulesOf(sections, this.#sought, this.#onTop, words).filter(({ rule }) => hasSwitch(rule, broken));
     const marks = this.#marks(model.marked, ...rules.flatMap(({ text, without }) => [text, without]));
     return html`
       <p class="hint">${t("ui.rules.switchOff")} ${t("ui.rules.hint")}</p>
@@ -62,9 +63,9 @@ export class RulesDialog extends Dialog {
 }
 
 /** ruleSwitch is on while the servers follow the rule. */
-export function ruleSwitch(rule: string, name: string, model: Model, turn: (command: Command) => void): TemplateResult {
+export function ruleSwitch(rule: string, name: string, model: Model, turn: (command: Command) => void): TemplateResult | typeof nothing {
   const { t } = model.words;
-  if (!hasSwitch(rule, model.state.broken)) return html`<span class="hint">${t("ui.rules.always")}</span>`;
+  if (!hasSwitch(rule, model.state.broken)) return nothing;
   const broken = model.state.broken.includes(rule);
   const command = { do: broken ? "mend" : "break", rule } as const;
   const why = whyNot(command, model);
