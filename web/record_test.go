@@ -94,6 +94,10 @@ func TestCertificateFromSession(t *testing.T) {
 	if a.StatusCode != http.StatusOK || !strings.HasPrefix(a.Header.Get("Content-Disposition"), "attachment") {
 		t.Fatalf("%d: %s", a.StatusCode, a.body)
 	}
+	_, figure, _ := strings.Cut(a.body, "<figure>")
+	if n := strings.Count(figure, "<svg"); n != 1 {
+		t.Errorf("the figure has %d SVG elements, want the ring alone instead of a cropped picture", n)
+	}
 	l := library.Lesson("one-leader")
 	for _, want := range []string{"<h1>&lt;b&gt;李安娜</h1>", `lang="zh-Hans"`, l.Text("zh").Title.Text, l.Text("zh").Steps["two"].Title.Text} {
 		if !strings.Contains(a.body, want) {

@@ -63,8 +63,8 @@ func clock(at raft.Micros) string {
 
 // ring draws the servers of the learner's cluster in their final state.
 func (d CertificateData) ring() string {
-	drawn := pictures.Stage(d.Proof.Last, raft.RuleSet{}, pictures.Options{Words: d.Printer})
-	return `<svg viewBox="60 30 710 530">` + strings.TrimSpace(drawn) + `</svg>`
+	state := d.Proof.Last.State()
+	return pictures.View{}.Ring(&state, d.Printer)
 }
 
 // CertificatePage returns the certificate's HTML file.
