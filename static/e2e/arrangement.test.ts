@@ -78,7 +78,7 @@ test("panels that don't fit together become tabs, with the last one in front", a
   await inFront("events");
   await page.locator("pg-tabs [data-tab=events]").press("ArrowRight");
   await inFront("state");
-  assert.deepEqual(await hidden(page, "pg-inspector .choice button"), []);
+  assert.deepEqual(await hidden(page, "pg-inspector .tab-list button"), []);
   await page.locator("[data-opens=settings]").click();
   await inFront("settings");
   await page.reload();

@@ -105,7 +105,7 @@ test("manual mode leaves room for nextIndex, and for the terms in Logs", async (
   const intent = { kind: "selectMessage", message: sent.id };
   await v.page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
   await v.page.getByTestId("message").waitFor();
-  await v.page.locator("pg-inspector .choice").getByText(sent.from).click();
+  await v.page.locator("pg-inspector .tab-list").getByText(sent.from).click();
   await inView(v.page, ".peers tr:last-child td");
   assert.match(await v.page.locator("pg-inspector h2").first().innerText(), /leader · term 1$/);
   assert.match(await v.page.locator(".logs td[data-type]").first().innerText(), /T1|term 1/);

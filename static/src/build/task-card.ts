@@ -93,7 +93,7 @@ export class TaskCard {
       speaks: true,
       header: html`<nav aria-label=${t("build.stages")}>${stages.map(step)}</nav>`,
       title: this.#title(stage),
-      body: html`<div class="toggles" data-unspoken>${drawers.map(toggle)}</div>
+      body: html`<div class="tab-list toggles" data-unspoken>${drawers.map(toggle)}</div>
         ${isBeside ? nothing : drawer}
         <div role="alert">${notice && html`<p class="callout ${notice.tone ? "" : "warning"}">${prose(notice.text)} ${notice.action && button(notice.action, "main")}</p>`}</div>
         ${this.#editor}`,

@@ -50,9 +50,9 @@ export type Host = {
 /** In a lesson, the first tab shares the lesson. */
 export function tabs(current: Tab, { words: { t }, lesson }: Model, choose: (tab: Tab) => void): TemplateResult {
   const button = (tab: Tab): TemplateResult =>
-    html`<button class="press" type="button" data-act=${tab} aria-pressed=${tab === current} ?autofocus=${tab === current}
+    html`<button type="button" data-act=${tab} aria-pressed=${tab === current} ?autofocus=${tab === current}
       @click=${() => tab !== current && choose(tab)}>${t(tab === "story" && lesson ? "ui.share.lesson" : names[tab])}</button>`;
-  return html`<div class="share-tabs">${(["story", "link", "embed", "export"] as const).map(button)}</div>`;
+  return html`<div class="tab-list share-tabs">${(["story", "link", "embed", "export"] as const).map(button)}</div>`;
 }
 
 /** The preview comes last, so that Tab reaches the buttons without going through its controls. */
