@@ -8,8 +8,9 @@ steps:
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: both
-        on: [role]
+        on: [role, crashed]
         if: len(leaders()) == 2 && server(leaders()[0]).term != server(leaders()[1]).term && "S1" in leaders() && leader() != "S1"
+        missed: '!server("S1").up'
     stars: {actions: [1, 2]}
     claims:
       leads: {at: start, if: 'leader() == "S1"'}

@@ -27,6 +27,14 @@ const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog | Setting
   rules: ["break", "mend", "rules…"],
 };
 
+/** The course explains these options. The others are in Settings, next to their explanations. */
+const taughtOptions = ["preVote", "checkQuorum", "leaderLease"];
+
+function isOffered(command: Command, rules: readonly string[]): boolean {
+  if (command.do === "configure") return taughtOptions.some((option) => option in command);
+  return command.do !== "break" || rules.includes(command.rule);
+}
+
 /** `rules` are those that the task is about. Any other rule is broken in the dialog. */
 export function moveGroups(
   move: Move,
@@ -43,7 +51,7 @@ export function moveGroups(
   const kinds: readonly string[] = moves[move];
   const belongs = ({ intent, verb }: Action): boolean =>
     intent.kind === "command"
-      ? kinds.includes(intent.command.do) && (intent.command.do !== "break" || rules.includes(intent.command.rule))
+      ? kinds.includes(intent.command.do) && isOffered(intent.command, rules)
       : intent.kind === "settings"
         ? kinds.includes(`${verb}…`)
         : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);
