@@ -6,10 +6,11 @@ import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import type { Deck, Framing } from "../../lesson/deck";
 import type { State } from "../../wire/protocol";
+import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import type { Face } from "./face";
 
-export type Head = Pick<Face, "title" | "tone" | "hides">;
+export type Head = Pick<Face, "title" | "tone" | "hides" | "lead">;
 
 export function ownHeading(otherwise: string, { heading = otherwise, tone, hides }: Framing = {}): Head {
   return {
@@ -23,6 +24,18 @@ export function ownHeading(otherwise: string, { heading = otherwise, tone, hides
 export function resultHeading(goal: string, framing: Framing | undefined, state?: Pick<State, "violations">): Head {
   const head = ownHeading(goal, framing);
   return framing?.heading === undefined ? { ...head, tone: state?.violations.length ? "bad" : "done" } : head;
+}
+
+/**
+ * Checks off a task's goal on the first card about it. The heading says how the cluster fares, which is bad if the goal
+ * was to cause damage. A screen reader gets no heading's check mark, so it always hears the goal.
+ */
+export function withGoalReached(head: Head, goal: string, { t }: Translator): Head {
+  const whole = t("ui.announce.goal", { goal });
+  const brief = t("ui.player.reached");
+  const check = html`<p class="goal-reached" aria-hidden="true">✓
+    <span class="roomy">${head.title === goal ? brief : whole}</span><span class="cramped">${brief}</span></p>`;
+  return { ...head, lead: html`<p class="unseen">${whole}</p>${head.tone === "done" ? nothing : check}` };
 }
 
 /** A phone has room for only the sentence that asks the question. */

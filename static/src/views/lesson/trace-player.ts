@@ -18,7 +18,7 @@ import { checklist } from "./face";
 import type { LessonContext } from "./lesson-faces";
 import { contentsFace, openingFace, summaryFace } from "./lesson-faces";
 import type { Head } from "./outcomes";
-import { answered, resultHeading } from "./outcomes";
+import { answered, resultHeading, withGoalReached } from "./outcomes";
 import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
 import { codeFace, savingNotice } from "./saved-faces";
@@ -30,7 +30,7 @@ type Findings = (words: Translator, go: (at: Micros) => void) => TemplateResult;
 type Page =
   | { readonly kind: "opening"; readonly n: number }
   | { readonly kind: "read" | "predict" | "task"; readonly text: string }
-  | { readonly kind: "verdict" | "result"; readonly text: string; readonly head: Head }
+  | { readonly kind: "verdict" | "result"; readonly text: string; readonly head: Head; readonly reached: string | undefined }
   | { readonly kind: "findings" | "summary" };
 
 export class TracePlayer extends PlayerBase {
@@ -82,7 +82,7 @@ export class TracePlayer extends PlayerBase {
   #pages({ lesson, step, deck }: Current): readonly Page[] {
     const opening = step === lesson.steps[0] ? (lesson.player?.opening ?? []) : [];
     const texts = (kind: "verdict" | "result", id: string, title: string): Page[] =>
-      (deck.results[id] ?? []).map((text, n) => ({ kind, text, head: resultHeading(title, deck.framings?.[id]?.[n]) }));
+      (deck.results[id] ?? []).map((text, n) => ({ kind, text, head: resultHeading(title, deck.framings?.[id]?.[n]), reached: n === 0 ? title : undefined }));
     const own = deck.cards.flatMap(({ kind, html: text }): Page[] => {
       if (kind === "task")
         return [{ kind, text }, ...step.goals.flatMap(({ id, label }) => texts("result", id, label))];
@@ -178,8 +178,10 @@ export class TracePlayer extends PlayerBase {
           text: page.text,
           main,
         };
-      case "result":
-        return { kind: "result", ...page.head, text: page.text, main };
+      case "result": {
+        const head = page.reached === undefined ? page.head : withGoalReached(page.head, page.reached, words);
+        return { kind: "result", ...head, text: page.text, main };
+      }
       case "findings": {
         const found = this.#findings?.(words, (at) => this.do({ do: "seek", at })) ?? nothing;
         return {
