@@ -12,7 +12,7 @@ const midLesson = { isOpening: false, hasTrail: true };
 function page(isTeacher: boolean) {
   const sent: string[] = [];
   const send = async (name: string) => sent.push(name) > 0;
-  return { sent, announcer: new Announcer({ isTeacher: () => isTeacher, lastSpot: () => undefined, send }) };
+  return { sent, announcer: new Announcer({ isTeacher: () => isTeacher, trail: () => [], send }) };
 }
 
 test("a learner's card is repeated once after a reconnect", () => {
@@ -21,8 +21,8 @@ test("a learner's card is repeated once after a reconnect", () => {
   announcer.followConnection(true, course, true);
   announcer.announce(card(1));
   assert.equal(announcer.isNews(card(1)), false);
-  for (const isOpen of [false, true, true]) announcer.followConnection(isOpen, course, true);
-  assert.deepEqual(sent, [card(1), card(1)]);
+  for (const isOpen of [false, true, true]) announcer.followConnection(isOpen, frame(), true);
+  assert.deepEqual(sent.map((one) => one.split(" ")[0]), [card(1), card(1)]);
 });
 
 test("a teacher's page follows another device until it is used", () => {
@@ -62,4 +62,19 @@ test("after an upgrade, a teacher's trail counts for more than the stored card",
   const opening = (hasTrail: boolean) => page(true).announcer.hear(card(1), { isOpening: true, hasTrail })?.spot;
   assert.equal(opening(true), undefined);
   assert.deepEqual(opening(false), { kind: "card", n: 1, pressed: 0 });
+});
+
+test("a learner's new tab presents at once, and the first follows it until it is used", () => {
+  const [first, second] = [page(false), page(false)];
+  first.announcer.announce(card(1));
+  second.announcer.hear(first.sent[0], { isOpening: true, hasTrail: true });
+  assert.equal(second.announcer.isPassive, false);
+  second.announcer.claim(card(1));
+  second.announcer.claim(card(1));
+  assert.equal(second.sent.length, 1);
+  first.announcer.hear(second.sent[0], midLesson);
+  assert.equal(first.announcer.isPassive, true);
+  first.announcer.takeOver();
+  first.announcer.announce(card(2));
+  assert.deepEqual(second.announcer.hear(first.sent[1], midLesson)?.spot, { kind: "card", n: 2, pressed: 0 });
 });

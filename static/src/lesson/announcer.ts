@@ -1,20 +1,23 @@
-// Announces a lesson's current card to its viewers, and decides which of a teacher's devices presents.
+// Announces a lesson's current card to its viewers, and decides which of the pages that control its session presents.
 
 import type { Course } from "../wire/protocol";
 import type { Presented } from "./presenter";
-import { presented, presenting } from "./presenter";
+import { presented, presenting, recallPageName, rememberPageName } from "./presenter";
+import type { Stop } from "./trail";
 
 export type AnnouncerHost = {
-  /** Only a teacher can present from several devices. */
+  /** A learner's page presents as soon as it opens. A teacher's waits to be used, so that it doesn't disturb the class. */
   readonly isTeacher: () => boolean;
-  /** The end of the trail, to which Explore returns. */
-  readonly lastSpot: () => string | undefined;
+  readonly trail: () => readonly Stop[];
   /** Resolves to undefined if the connection was lost before the reply. */
   readonly send: (card: string) => Promise<boolean | undefined>;
 };
 
 export class Announcer {
   readonly #host: AnnouncerHost;
+  readonly #name = Math.random().toString(36).slice(2, 10);
+  readonly #nameBeforeReload = recallPageName();
+  #hasSent = false;
   #announced = "";
   /** The last card that the server reported. */
   #heard: string | undefined;
@@ -26,7 +29,7 @@ export class Announcer {
     this.#host = host;
   }
 
-  /** Whether another of the teacher's devices presents the class. This page then shows its card, and sends nothing. */
+  /** Whether another page presents. This page then shows its card, and sends nothing. */
   get isPassive(): boolean {
     return this.#isPassive;
   }
@@ -47,7 +50,14 @@ export class Announcer {
 
   /** Sends a card without counting it as announced. */
   send(card: string): Promise<boolean | undefined> {
-    return this.#host.send(this.#host.isTeacher() ? presenting(card, this.#host.lastSpot()) : card);
+    this.#hasSent = true;
+    rememberPageName(this.#name);
+    return this.#host.send(presenting(card, this.#name, this.#host.trail()));
+  }
+
+  /** Call it before changing the cluster. A page that still presents would take the change for the learner's own move. */
+  claim(card: string): void {
+    if (!this.#hasSent && this.#heard !== undefined) void this.send(card);
   }
 
   /** Forgets the last announcement, so that the next card is sent even if it is the same. */
@@ -64,20 +74,25 @@ export class Announcer {
   hear(card: string | undefined, page: { isOpening: boolean; hasTrail: boolean }): Presented | undefined {
     const heard = presented(card);
     // Frames repeat the previous presenter's card until this page's announcement has arrived.
-    if (card !== this.#heard && heard.by !== undefined) this.#isPassive = heard.by === "another tab";
+    if (card !== this.#heard && heard.by !== undefined) this.#isPassive = this.#yieldsTo(heard.by);
     this.#heard = card;
-    const knowsTheCard = heard.by === "this tab" && page.hasTrail;
     if (this.#isPassive) return heard;
-    if (!page.isOpening || knowsTheCard) return undefined;
+    if (!page.isOpening) return undefined;
+    if (!page.hasTrail) return heard;
     // A card without a presenter was stored by an earlier version, and may be older than the trail.
-    return page.hasTrail ? presented() : heard;
+    return heard.by === undefined ? presented() : undefined;
+  }
+
+  #yieldsTo(page: string): boolean {
+    if (this.#hasSent) return page !== this.#name;
+    return this.#host.isTeacher() && (this.#isPassive || page !== this.#nameBeforeReload);
   }
 
   /** Repeats the card once a lost connection is back, because the class may have missed it. */
   followConnection(isOpen: boolean, course: Course | undefined, maySend: boolean): void {
     if (!isOpen) [this.#isConnected, this.#courseWhileOffline] = [false, course];
-    // Another device may have taken over in the meantime, which only the next frame tells.
-    const isBack = isOpen && !this.#isConnected && !(this.#host.isTeacher() && course === this.#courseWhileOffline);
+    // Another page may have taken over in the meantime, which only the next frame tells.
+    const isBack = isOpen && !this.#isConnected && course !== this.#courseWhileOffline;
     this.#isConnected ||= isBack;
     if (isBack && maySend && !this.#isPassive && this.#announced !== "") void this.send(this.#announced);
   }

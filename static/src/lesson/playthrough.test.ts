@@ -8,6 +8,7 @@ import { deliver } from "./delivery";
 import type { Step } from "./lesson";
 import type { Cluster, Frame } from "./playthrough";
 import { Playthrough } from "./playthrough";
+import { presented, presenting } from "./presenter";
 import { parseSpot, spotName } from "./spot";
 import type { Stop } from "./trail";
 
@@ -57,6 +58,7 @@ class Session {
       isDriven = false,
       crashed = [] as readonly string[],
       joins = undefined as Parameters<Playthrough["join"]> | undefined,
+      resumes = undefined as string | undefined,
     } = {},
   ) {
     this.#at = at;
@@ -75,6 +77,7 @@ class Session {
     };
     this.play = new Playthrough(step, deck, { openingPages: 0, isLastStep: false, ...frame }, host, saved);
     if (joins !== undefined) this.play.join(...joins);
+    if (resumes !== undefined) this.play.resume(presented(resumes).spot, presented(resumes).left);
     this.play.update();
   }
 
@@ -342,4 +345,27 @@ test("if the server has forgotten the card, a page that joins finds it from the 
   assert.equal(session.changes, 1, "students only get the card if the host hears of it");
   assert.equal(await session.press(), "card/2/0");
   assert.deepEqual(session.sent, []);
+});
+
+test("without a trail, a page opens at the session's last card", async () => {
+  for (const [resumes, at, expected] of [
+    ["card/2/0", 300, "card/2/0"],
+    ["running/2/0 page", 100, "running/2/0"],
+    ["running/2/0 page", 300, "card/2/0"],
+    ["exploring/0/0 page card/2/0", 900, "card/2/0"],
+  ] as const) {
+    const session = new Session(guided, {}, [], { at, crashed: ["S1", "S2"], resumes });
+    assert.equal(await session.press(), expected, resumes);
+    assert.equal(await session.press("back"), "card/1/0", resumes);
+  }
+});
+
+test("another page knows that a score comes from watching the solution", async () => {
+  const challenge: Deck = { ...task, maxActions: [2, 3] };
+  const first = new Session(challenge);
+  const spot = await first.press("next", "showSolution", "next", "skip", "next");
+  const resumes = presenting(spot, "page", first.play.trail);
+  const second = new Session(challenge, {}, [], { at: 300, crashed: ["S1", "S2"], resumes });
+  assert.equal(await second.press(), "score/0/0");
+  assert.equal(second.play.showsSolution, true);
 });

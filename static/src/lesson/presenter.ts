@@ -1,42 +1,52 @@
-// A class can be open on several of its teacher's devices. The one that was used last presents, and the others show its card.
-// They tell who presents from the announced card, which has up to three words: the spot, the tab, and the card that Explore left.
+// A lesson's session can be open in several tabs, or on several devices. The page that was used last presents, and the others
+// show its card. They tell who presents from the announced card, which has up to three words: the spot, the page's name, and
+// the card that led to the spot.
 
 import type { Spot } from "./spot";
-import { parseSpot, spotName } from "./spot";
+import { parseSpot } from "./spot";
+import type { Stop } from "./trail";
 
 const storageKey = "pg-presenter";
 
-/** Names this tab, also after a reload. */
-function ownName(): string {
-  const name = Math.random().toString(36).slice(2, 10);
-  try {
-    if (sessionStorage.getItem(storageKey) === null) sessionStorage.setItem(storageKey, name);
-    return sessionStorage.getItem(storageKey) ?? name;
-  } catch {
-    return name;
+export type Presented = {
+  readonly spot: Spot | undefined;
+  /** Where Explore returns to, or the card before a score or summary, which tells whether the solution was shown. */
+  readonly left: Spot | undefined;
+  /** The name of the page. Earlier versions announced a learner's cards without one. */
+  readonly by: string | undefined;
+};
+
+export function presenting(card: string, page: string, trail: readonly Stop[]): string {
+  const stops = trail.map(({ spot }) => spot);
+  switch (parseSpot(card)?.kind) {
+    case "exploring":
+      return [card, page, ...stops.slice(-1)].join(" ");
+    case "score":
+    case "summary":
+      return [card, page, ...stops.filter((stop) => parseSpot(stop)?.kind === "card").slice(-1)].join(" ");
+    default:
+      return `${card} ${page}`;
   }
 }
 
-let thisTab: string | undefined;
-
-export type Presented = {
-  readonly spot: Spot | undefined;
-  /** Where Explore returns to. */
-  readonly left: Spot | undefined;
-  /** Undefined if no teacher's page has announced the card. */
-  readonly by: "this tab" | "another tab" | undefined;
-};
-
-/** The announcement of a card by this tab. `last` is the end of its trail. */
-export function presenting(card: string, last: string | undefined): string {
-  thisTab ??= ownName();
-  const isExploring = card === spotName({ kind: "exploring" });
-  return [card, thisTab, ...(isExploring && last !== undefined ? [last] : [])].join(" ");
+export function presented(announced = ""): Presented {
+  const [spot, by, left] = announced.split(" ");
+  return { spot: parseSpot(spot), left: parseSpot(left), by };
 }
 
-export function presented(announced = ""): Presented {
-  const [spot, tab, left] = announced.split(" ");
-  if (tab === undefined) return { spot: parseSpot(spot), left: undefined, by: undefined };
-  thisTab ??= ownName();
-  return { spot: parseSpot(spot), left: parseSpot(left), by: tab === thisTab ? "this tab" : "another tab" };
+/** The name of the last page that announced a card in this tab, or in the tab that this one duplicates. */
+export function recallPageName(): string | null {
+  try {
+    return sessionStorage.getItem(storageKey);
+  } catch {
+    return null;
+  }
+}
+
+export function rememberPageName(name: string): void {
+  try {
+    sessionStorage.setItem(storageKey, name);
+  } catch {
+    // After a reload, this tab then counts as another one.
+  }
 }

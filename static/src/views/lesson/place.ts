@@ -1,0 +1,23 @@
+// Stores the learner's place in a lesson: for its links, and for an embed whose page is reloaded.
+
+import { keepPlace, startedBy } from "../../lesson/embed-start";
+import type { Lesson } from "../../lesson/lesson";
+import { isStepDone } from "../../lesson/predictions";
+import { type Progress, told } from "../../lesson/progress";
+import { forgetResumePoint, moveResumePoint } from "../../lesson/resume-point";
+import { here } from "../../wire/address";
+
+/** `hasMoved` means that the learner has left the card that the step opened with. */
+type Visit = { readonly step: string; readonly isAtEnd: boolean; readonly hasMoved: boolean };
+
+export function rememberPlace(lesson: Lesson, progress: Progress, { step, isAtEnd, hasMoved }: Visit): void {
+  const path = here();
+  const isDone = lesson.steps.some((one) => one.id === step && isStepDone(lesson, one, progress));
+  moveResumePoint(lesson, { path, step, isAtEnd }, hasMoved && !isDone);
+  keepPlace(lesson.name, startedBy, isAtEnd ? undefined : { path, step, reached: told(progress, lesson.name) });
+}
+
+export function forgetPlace({ name }: Lesson): void {
+  forgetResumePoint(name);
+  keepPlace(name, startedBy, undefined);
+}
