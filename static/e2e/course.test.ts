@@ -1,6 +1,6 @@
 // Plays every built-in lesson to its end, and checks each card on the way. Each lesson is played once, and the
 // lessons take turns on the screens below. A sample of the cards, which SEED chooses, also has its picture and its
-// text checked. COURSE=all does that for every card on every screen.
+// text checked. A sample of the tasks is also solved unaided. COURSE=all does both for everything on every screen.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -10,6 +10,7 @@ import { pictureProblems } from "./support/card-picture";
 import type { Lang } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { screens as sizes } from "./support/legible";
+import { decksOf, feedbackProblems, solveUnaided } from "./support/lesson-feedback";
 import { suite } from "./support/suite";
 
 /** The lessons that run on a live cluster. A lesson about a trace needs a learner who can read one: see lessons.test.ts. */
@@ -50,15 +51,29 @@ for (const [i, lesson] of liveLessons().entries()) {
       const { page } = await visit(`${program.url}/lessons/${lesson}?lang=${lang}`, options);
       const learner = new Learner(page);
       const problems: string[] = [];
-      const end = await learner.playUntil("summary", async ({ kind, id }) => {
+      const decks = await decksOf(program.url, lesson);
+      const end = await learner.playUntil("summary", async (card) => {
+        const { kind, id } = card;
+        const deck = decks[card.step] ?? assert.fail(id);
         assert.notEqual(kind, "missed", `following the lesson leads to ${id}`);
         // While the clock runs, messages pass over labels.
         const looksClosely = kind !== "running" && (isFullRun || isSampled(lesson, id));
         const found = [...(looksClosely ? await pictureProblems(page) : []), ...(await learner.layoutProblems())];
+        found.push(...(await feedbackProblems(page, deck, card)));
         problems.push(...found.map((problem) => `${id.slice(0, 60)}: ${problem}`));
       });
       assert.deepEqual(problems, []);
       assert.equal(end.tone, isChallenge(lesson) ? "" : "done", "a solution completes a lesson, but not a challenge");
+    });
+
+    if (!isFullRun && !isSampled(lesson, "tasks")) continue;
+    test(`the lesson ${lesson} answers every move of its tasks ${screen} (${lang})`, async ({ program, visit }) => {
+      for (const [step, deck] of Object.entries(await decksOf(program.url, lesson))) {
+        if (deck.solution === undefined) continue;
+        const { page } = await visit(`${program.url}/lessons/${lesson}?step=${step}&lang=${lang}`, options);
+        await solveUnaided(page, deck);
+        await page.close();
+      }
     });
   }
 }

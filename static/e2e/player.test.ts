@@ -181,6 +181,19 @@ test("a run that reaches nothing ends by itself, and the task says what is left"
   await learner.card.locator(".still-open").waitFor({ state: "detached" });
 });
 
+test("a task offers the options that the course explains, and shows one for as long as it is changed", async (stage) => {
+  const { v, learner } = await open(stage, "partial-partition", "prevented", phone);
+  await learner.playUntil("task");
+  await learner.card.locator('[data-move="options"]').tap();
+  const items = v.page.getByRole("menuitem", { name: /^Turn on/ });
+  await items.first().waitFor();
+  assert.equal(await items.count(), 3);
+  await items.first().tap();
+  await learner.card.getByText("PreVote: on").waitFor();
+  await learner.use("back");
+  await learner.card.locator(".in-force").waitFor({ state: "detached" });
+});
+
 test("a hasty learner can't run past a card or repeat a move", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "two");
   assert.equal(await learner.card.locator(".main").textContent(), "Cut off the leader", "the move is on this card");

@@ -22,7 +22,10 @@ test("a learner's card is repeated once after a reconnect", () => {
   announcer.announce(card(1));
   assert.equal(announcer.isNews(card(1)), false);
   for (const isOpen of [false, true, true]) announcer.followConnection(isOpen, frame(), true);
-  assert.deepEqual(sent.map((one) => one.split(" ")[0]), [card(1), card(1)]);
+  assert.deepEqual(
+    sent.map((one) => one.split(" ")[0]),
+    [card(1), card(1)],
+  );
 });
 
 test("a teacher's page follows another device until it is used", () => {

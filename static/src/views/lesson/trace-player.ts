@@ -30,7 +30,12 @@ type Findings = (words: Translator, go: (at: Micros) => void) => TemplateResult;
 type Page =
   | { readonly kind: "opening"; readonly n: number }
   | { readonly kind: "read" | "predict" | "task"; readonly text: string }
-  | { readonly kind: "verdict" | "result"; readonly text: string; readonly head: Head; readonly reached: string | undefined }
+  | {
+      readonly kind: "verdict" | "result";
+      readonly text: string;
+      readonly head: Head;
+      readonly reached: string | undefined;
+    }
   | { readonly kind: "findings" | "summary" };
 
 export class TracePlayer extends PlayerBase {
@@ -82,7 +87,12 @@ export class TracePlayer extends PlayerBase {
   #pages({ lesson, step, deck }: Current): readonly Page[] {
     const opening = step === lesson.steps[0] ? (lesson.player?.opening ?? []) : [];
     const texts = (kind: "verdict" | "result", id: string, title: string): Page[] =>
-      (deck.results[id] ?? []).map((text, n) => ({ kind, text, head: resultHeading(title, deck.framings?.[id]?.[n]), reached: n === 0 ? title : undefined }));
+      (deck.results[id] ?? []).map((text, n) => ({
+        kind,
+        text,
+        head: resultHeading(title, deck.framings?.[id]?.[n]),
+        reached: n === 0 ? title : undefined,
+      }));
     const own = deck.cards.flatMap(({ kind, html: text }): Page[] => {
       if (kind === "task")
         return [{ kind, text }, ...step.goals.flatMap(({ id, label }) => texts("result", id, label))];

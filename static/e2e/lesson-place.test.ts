@@ -1,0 +1,75 @@
+// A learner who leaves a lesson comes back to where they were.
+
+import assert from "node:assert/strict";
+import type { Route } from "playwright-core";
+import { Learner, pressObviousButton } from "./support/learner";
+import { suite } from "./support/suite";
+
+const test = suite();
+
+test("a bookmark opens its step as a lesson, and doesn't move the learner's place back", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/committing-old-entries`);
+  const learner = new Learner(page);
+  await learner.settled();
+  const bookmark = page.url();
+  await learner.playUntil(({ step }) => step === "old-entry");
+  const left = await learner.playUntil("verdict");
+  await page.goto(bookmark);
+  await learner.sees("result", "two-leaders");
+  await learner.use("back");
+  await page.goto(`${program.url}/lessons`);
+  await page.locator(".resume a").click();
+  assert.equal((await learner.sees("verdict")).id, left.id);
+});
+
+test("two tabs show the same card, whichever is used", async ({ program, visit }) => {
+  const { page, context } = await visit(`${program.url}/lessons/committing-old-entries`);
+  const first = new Learner(page);
+  await first.settled();
+  // Like a duplicated tab, this one gets a copy of the session storage.
+  const [other] = await Promise.all([context.waitForEvent("page"), page.evaluate(() => void open(location.href))]);
+  const second = new Learner(other);
+  await second.playUntil("pick");
+  await first.sees("pick");
+  const last = await first.playUntil(({ id }) => id.includes("Index 2 now has two versions"));
+  await second.card.getByText("Index 2 now has two versions").waitFor();
+  assert.equal((await second.settled()).id, last.id);
+  await other.close();
+});
+
+test("Learn leads back to the closing exercises until they are over", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/one-leader?step=survive`);
+  const learner = new Learner(page);
+  await learner.playUntil(({ id }) => id.includes("The write is on all three running servers"));
+  const exercise = page.locator(".practice .card .body");
+  await page.evaluate(pressObviousButton, "result");
+  await exercise.locator("button").first().waitFor();
+  const question = await exercise.innerText();
+  const comeBack = async (): Promise<void> => {
+    await page.goto(`${program.url}/lessons`);
+    await page.locator(".resume a").click();
+  };
+  await comeBack();
+  await exercise.locator("button").first().waitFor();
+  assert.equal(await exercise.innerText(), question);
+  await learner.playUntil("summary");
+  await comeBack();
+  await learner.sees("opening");
+});
+
+test("a lesson's link waits for the scripts that it preloads, and Back skips it", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/privacy`);
+  const link = `${program.url}/lessons/election`;
+  const html = await (await fetch(link)).text();
+  const script = /rel="modulepreload" href="([^"]*player\.js)"/.exec(html)?.[1] ?? assert.fail("nothing is preloaded");
+  const held = new Promise<Route>((resolve) => void page.route(`**${script}`, resolve, { times: 1 }));
+  const created = page.waitForResponse((response) => response.request().method() === "POST");
+  await page.goto(link, { waitUntil: "commit" });
+  await created;
+  await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
+  assert.equal(page.url(), link);
+  await (await held).continue();
+  await new Learner(page).sees("opening");
+  await page.goBack();
+  assert.equal(page.url(), `${program.url}/privacy`);
+});
