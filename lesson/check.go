@@ -49,7 +49,8 @@ func (l *Lesson) checkRuns(folder string) Problems {
 		}
 		p.enter(s)
 		at := p.branch()
-		if p = c.solution(s, p); p == nil {
+		p = c.solution(s, p)
+		if p == nil {
 			return c.problems
 		}
 		for _, m := range s.NearMisses {

@@ -30,7 +30,10 @@ func (l *Lesson) checkCards(folder string) (problems Problems) {
 		}
 		for _, s := range l.Steps {
 			if scripts[s] != nil {
-				c.step, c.text, c.script, c.traced = s, text.Steps[s.ID], scripts[s], l.Trace != nil
+				c.step = s
+				c.text = text.Steps[s.ID]
+				c.script = scripts[s]
+				c.traced = l.Trace != nil
 				c.sections(l.texts[l.Languages()[0]].Steps[s.ID])
 				c.deck(l.deck(s, c.text, c.script))
 			}
@@ -70,7 +73,9 @@ func (c *cardChecker) sections(first *StepText) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(c.text.sections)) {
-		section, goal, limit := c.text.sections[id], c.step.Goal(id), cardLimit
+		section := c.text.sections[id]
+		goal := c.step.Goal(id)
+		limit := cardLimit
 		if other := first.sections[id]; other == nil || len(other.passages) != len(section.passages) {
 			c.report(section.line, "this section must have as many paragraphs as it has in the other language")
 		}
@@ -78,13 +83,14 @@ func (c *cardChecker) sections(first *StepText) {
 			c.limit(section.line, section.heading.HTML, choiceLimit, "choice")
 			limit = verdictLimit
 		}
-		if id != "" && id != experimentID && (goal == nil || goal.option) && len(section.passages) > 1 {
+		isSingleCard := id != "" && id != experimentID && (goal == nil || goal.option)
+		if isSingleCard && len(section.passages) > 1 {
 			c.report(section.line, "this section is a single card; write it as one paragraph")
 		}
 		for _, p := range section.passages {
 			c.limit(p.line, p.html, limit, "card")
 			c.limit(p.line, p.framing.Heading, headingLimit, "card's heading")
-			if p.framing.Heading != "" && id != "" && id != experimentID && (goal == nil || goal.option) {
+			if isSingleCard && p.framing.Heading != "" {
 				c.report(p.line, "this section is a single card that already has a heading; remove the #### heading")
 			}
 		}

@@ -85,7 +85,9 @@ func (c *conditionChecker) check(p *predicate, owner string, kinds []sim.Kind) {
 		return
 	}
 	if tree, err := parser.Parse(p.source); err == nil { // Load has reported syntax errors.
-		c.line, c.owner, c.kinds = p.line, owner, kinds
+		c.line = p.line
+		c.owner = owner
+		c.kinds = kinds
 		ast.Walk(&tree.Node, c)
 	}
 }

@@ -65,7 +65,8 @@ func (c *cardChecker) pick(p *Pick, card Card) {
 		pointers := append(pointersIn(choice.Reason), choice.pointer)
 		c.visible(passage{html: choice.Reason, pointers: pointers, line: choice.line, framing: card.Framing}, card.cluster)
 		if choice.Label != "" {
-			if buttons++; choice.Reason == "" {
+			buttons++
+			if choice.Reason == "" {
 				right++
 			}
 		}

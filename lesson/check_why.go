@@ -159,7 +159,9 @@ func whyNotReached(s *Step, g *Goal, start *player) string {
 	if g.holds == nil { // a star
 		return ""
 	}
-	p, eval, clauses := start.branch(), newEvaluator(), clausesOf(g.holds)
+	p := start.branch()
+	eval := newEvaluator()
+	clauses := clausesOf(g.holds)
 	p.enter(s)
 	var (
 		pending  []Event

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -103,7 +104,8 @@ func newEvaluator() *evaluator {
 			return e.cluster.ValueOf(n, key)
 		},
 		Tick: func() bool {
-			if e.rounds++; e.rounds > maxRounds {
+			e.rounds++
+			if e.rounds > maxRounds {
 				panic(ownReason(fmt.Sprintf("the expression needs more than %d loop iterations; simplify it", maxRounds)))
 			}
 			return true
@@ -125,11 +127,11 @@ func (e *evaluator) value(p *predicate, m moment) (any, error) {
 	if err != nil {
 		return nil, errors.New(reasonOf(err))
 	}
-	e.moment, e.rounds, e.uses = m, 0, program.uses
+	e.moment = m
+	e.rounds = 0
+	e.uses = program.uses
 	e.env.Now, e.env.Since = int(m.cluster.Now()), int(max(0, m.cluster.Now()-m.began))
-	if e.env.Event = m.event; m.event == nil {
-		e.env.Event = &noEvent
-	}
+	e.env.Event = cmp.Or(m.event, &noEvent)
 	e.env.Pick, e.env.Servers = m.pick, e.env.Servers[:0]
 	if program.uses.servers {
 		for id := range ids(m.cluster) {
@@ -259,7 +261,9 @@ func entryOf(e *raft.Entry) Entry {
 		entry.Type = "config"
 	default:
 		if command, err := kv.Decode(e.Data); err == nil {
-			entry.Type, entry.Key, entry.Value = command.Op.String(), command.Key, command.Value
+			entry.Type = command.Op.String()
+			entry.Key = command.Key
+			entry.Value = command.Value
 		}
 	}
 	return entry

@@ -98,8 +98,14 @@ func eventOf(e *sim.Event) Event {
 
 // paxos sets the fields for an event that only Multi-Paxos has. A ballot is a term.
 func (out *Event) paxos(f *paxos.Fact) {
-	out.Peer, out.For, out.Granted, out.Term, out.Index = nameOf(f.Peer), nameOf(f.Peer), f.OK, int(f.Ballot), int(f.Slot)
-	out.On, out.Needed, out.Voters = len(f.Servers), f.Needed, f.Voters
+	out.Peer = nameOf(f.Peer)
+	out.For = nameOf(f.Peer)
+	out.Granted = f.OK
+	out.Term = int(f.Ballot)
+	out.Index = int(f.Slot)
+	out.On = len(f.Servers)
+	out.Needed = f.Needed
+	out.Voters = f.Voters
 	if f.Entry.Ballot > 0 {
 		kind := raft.Normal
 		if f.Entry.Kind == paxos.NoOp {
@@ -123,24 +129,35 @@ func (out *Event) fact(k sim.Kind, f *raft.Fact) {
 		out.From, out.To = int(f.FromTerm), int(f.Term)
 	case sim.RoleChanged:
 		out.From, out.To = f.FromRole.String(), f.Role.String()
-		out.Votes, out.Needed, out.Voters = len(f.Servers), f.Needed, f.Voters
+		out.Votes = len(f.Servers)
+		out.Needed = f.Needed
+		out.Voters = f.Voters
 	case sim.Followed:
 		out.Leader = nameOf(f.Peer)
 	case sim.VoteDecided:
-		out.For, out.Granted, out.VotedFor = nameOf(f.Peer), f.Granted, nameOf(f.VotedFor)
+		out.For = nameOf(f.Peer)
+		out.Granted = f.Granted
+		out.VotedFor = nameOf(f.VotedFor)
 		out.LastLogIndex, out.LastLogTerm = int(f.Index), int(f.LogTerm)
 		out.OwnLastLogIndex, out.OwnLastLogTerm = int(f.OwnIndex), int(f.OwnTerm)
 	case sim.Tallied:
-		out.Granted, out.Votes, out.Needed, out.Voters = f.Granted, len(f.Servers), f.Needed, f.Voters
+		out.Granted = f.Granted
+		out.Votes = len(f.Servers)
+		out.Needed = f.Needed
+		out.Voters = f.Voters
 	case sim.ConfigChanged:
 		out.Index = int(f.Index)
-		out.Voters, out.Learners, out.Joint = len(f.Conf.Voters), len(f.Conf.Learners), len(f.Conf.Outgoing) > 0
+		out.Voters = len(f.Conf.Voters)
+		out.Learners = len(f.Conf.Learners)
+		out.Joint = len(f.Conf.Outgoing) > 0
 	case sim.SnapshotTaken, sim.Installed:
 		out.LastIncludedIndex, out.LastIncludedTerm = int(f.Index), int(f.LogTerm)
 	case sim.ReadProven:
 		out.Index = int(f.Index)
 	case sim.Refused:
-		out.PrevLogIndex, out.PrevLogTerm, out.OwnTerm = int(f.Index), int(f.LogTerm), int(f.OwnTerm)
+		out.PrevLogIndex = int(f.Index)
+		out.PrevLogTerm = int(f.LogTerm)
+		out.OwnTerm = int(f.OwnTerm)
 	case sim.Appended:
 		out.Index = int(f.Entries[0].Index)
 		out.entries(f.Entries)
@@ -148,10 +165,14 @@ func (out *Event) fact(k sim.Kind, f *raft.Fact) {
 		out.FromIndex, out.LastIndex = int(f.Index), int(f.OwnIndex)
 		out.OwnTerm, out.PeerTerm = int(f.OwnTerm), int(f.LogTerm)
 	case sim.Progressed:
-		out.NextIndex, out.MatchIndex, out.State = int(f.Next), int(f.Match), f.Progress.String()
+		out.NextIndex = int(f.Next)
+		out.MatchIndex = int(f.Match)
+		out.State = f.Progress.String()
 	case sim.Committed:
 		out.Index = int(f.Index)
-		out.On, out.Needed, out.Voters = len(f.Servers), f.Needed, f.Voters
+		out.On = len(f.Servers)
+		out.Needed = f.Needed
+		out.Voters = f.Voters
 	}
 }
 
@@ -162,7 +183,9 @@ func (out *Event) own(e *sim.Event) {
 		out.message(e.Message)
 	case sim.Persisted, sim.Restarted, sim.Crashed, sim.Wiped:
 		out.Term, out.VotedFor = int(e.Hard.CurrentTerm), nameOf(e.Hard.VotedFor)
-		out.LastIndex, out.FromIndex, out.Lost = int(e.LastIndex), int(e.FromIndex), e.Lost
+		out.LastIndex = int(e.LastIndex)
+		out.FromIndex = int(e.FromIndex)
+		out.Lost = e.Lost
 	case sim.Applied:
 		out.Index, out.Result = int(e.Entry.Index), e.Result
 		out.entries([]raft.Entry{*e.Entry})
@@ -178,13 +201,21 @@ func (out *Event) own(e *sim.Event) {
 		if e.Kind != sim.Waiting { // until a client starts it, it has none
 			out.Client = op.Client.String()
 		}
-		out.Serial, out.Op, out.Key, out.Value = int(op.Serial), op.Op, op.Key, op.Value
-		out.Expect, out.Level, out.Workload, out.Peer = op.Expect, op.Level, op.Workload, nameOf(e.To)
+		out.Serial = int(op.Serial)
+		out.Op = op.Op
+		out.Key = op.Key
+		out.Value = op.Value
+		out.Expect = op.Expect
+		out.Level = op.Level
+		out.Workload = op.Workload
+		out.Peer = nameOf(e.To)
 		if e.Kind == sim.Returned {
 			out.Result, out.Index = op.Result, int(op.Index)
 		}
 	case sim.ViolationFound:
-		out.Property, out.Index, out.Term = e.Violation.Property, int(e.Violation.Index), int(e.Violation.Term)
+		out.Property = e.Violation.Property
+		out.Index = int(e.Violation.Index)
+		out.Term = int(e.Violation.Term)
 	}
 }
 
@@ -193,7 +224,10 @@ func (out *Event) entries(all []raft.Entry) {
 	out.Entries = len(all)
 	if len(all) > 0 {
 		first := entryOf(&all[0])
-		out.Term, out.Type, out.Key, out.Value = first.Term, first.Type, first.Key, first.Value
+		out.Term = first.Term
+		out.Type = first.Type
+		out.Key = first.Key
+		out.Value = first.Value
 	}
 }
 
@@ -204,7 +238,11 @@ func (out *Event) message(m *sim.Message) {
 	switch out.Type {
 	case "ClientRequest", "ClientReply":
 		c := &m.Client
-		out.Op, out.Key, out.Value, out.Expect, out.Level = c.Op.String(), c.Key, c.Value, c.Expect, c.Level
+		out.Op = c.Op.String()
+		out.Key = c.Key
+		out.Value = c.Value
+		out.Expect = c.Expect
+		out.Level = c.Level
 		out.Result, out.Leader = c.Result, nameOf(c.Leader)
 		return
 	case "RequestVote", "PreVote":
@@ -212,15 +250,21 @@ func (out *Event) message(m *sim.Message) {
 	case "AppendEntries":
 		if len(r.Entries) > 0 {
 			first := entryOf(&r.Entries[0])
-			out.Entries, out.Key, out.Value = len(r.Entries), first.Key, first.Value
+			out.Entries = len(r.Entries)
+			out.Key = first.Key
+			out.Value = first.Value
 		}
-		out.PrevLogIndex, out.PrevLogTerm, out.LeaderCommit = int(r.Index), int(r.LogTerm), int(r.Commit)
+		out.PrevLogIndex = int(r.Index)
+		out.PrevLogTerm = int(r.LogTerm)
+		out.LeaderCommit = int(r.Commit)
 	case "AppendEntriesReply":
 		out.MatchIndex = int(r.Index)
 	case "InstallSnapshot", "InstallSnapshotReply":
 		out.LastIncludedIndex, out.LastIncludedTerm = int(r.Index), int(r.LogTerm)
 	}
-	out.Term, out.Granted, out.Success = int(r.Term), r.Success, r.Success
+	out.Term = int(r.Term)
+	out.Granted = r.Success
+	out.Success = r.Success
 }
 
 // kindSet is a set of kinds of events, as a table.

@@ -58,7 +58,8 @@ func (r *fileReader) figures(all, chosen *yaml.Node) (out StepFigures) {
 		out.specs = make(map[string]*figures.Spec)
 		for _, f := range r.fields(all, "figures") {
 			spec, err := figures.Parse(f.value)
-			switch out.specs[f.name] = spec; {
+			out.specs[f.name] = spec
+			switch {
 			case !isID(f.name) || f.name == noFigure:
 				r.report(f.line, "figures: invalid name %q; use lowercase letters, digits and hyphens, and not %s", f.name, noFigure)
 			case err != nil:

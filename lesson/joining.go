@@ -34,7 +34,9 @@ func isJoinable(cards []Card, i int) bool {
 		return false
 	}
 	before, act, after := cards[i-1], cards[i], cards[i+1]
-	if act.Kind != ActCard || act.Rewind != nil || before.Kind == ActCard || before.At != act.At || before.Plot != "" {
+	isPlainAct := act.Kind == ActCard && act.Rewind == nil
+	canTakeButton := before.Kind != ActCard && before.At == act.At && before.Plot == ""
+	if !isPlainAct || !canTakeButton {
 		return false
 	}
 	// While the clock runs, the picture is that of the next card, which may not show what this one points to.

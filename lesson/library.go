@@ -165,7 +165,8 @@ func (l *Library) read(folder string, s *folderState) {
 		}
 	}
 	if err == nil {
-		if lesson.replaces = IsBuiltInName(lesson.Name); lesson.replaces {
+		lesson.replaces = IsBuiltInName(lesson.Name)
+		if lesson.replaces {
 			l.log.Info("your lesson is served instead of the built-in lesson with the same name", "lesson", lesson.Name)
 		}
 		s.lesson = lesson

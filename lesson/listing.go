@@ -55,7 +55,8 @@ func listBuiltIn(o Options) ([]Listing, error) {
 		var in *Section
 		if i > 0 {
 			var problems Problems
-			if in, problems = loadSection(name, o); problems != nil {
+			in, problems = loadSection(name, o)
+			if problems != nil {
 				return nil, problems
 			}
 		}

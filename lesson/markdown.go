@@ -78,7 +78,9 @@ func (annotations) Transform(document *ast.Document, _ text.Reader, _ parser.Con
 		}
 		scheme, id, found := strings.Cut(string(link.Destination), ":")
 		mark := &annotation{scheme: scheme + ":", id: id, label: string(link.Title)}
-		if !found || !mark.namesClaim() && mark.scheme != termScheme && mark.scheme != whyScheme && mark.scheme != figureScheme && mark.pointerKind() == "" {
+		isReference := mark.scheme == termScheme || mark.scheme == whyScheme || mark.scheme == figureScheme
+		isAnnotation := isReference || mark.namesClaim() || mark.pointerKind() != ""
+		if !found || !isAnnotation {
 			continue
 		}
 		for child := link.FirstChild(); child != nil; {
@@ -195,7 +197,9 @@ func (t *textReader) mark(n *annotation) {
 // isTerm reports whether id can be the id of a term. It is restricted because it becomes part of a URL and of an attribute.
 func isTerm(id string) bool {
 	for _, c := range id {
-		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-') {
+		isLetter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+		isDigit := c >= '0' && c <= '9'
+		if !isLetter && !isDigit && c != '-' {
 			return false
 		}
 	}

@@ -57,7 +57,8 @@ func (l *Lesson) stepSeconds(s *Step, d *Deck) (seconds float64) {
 	at := d.Start.At
 	for _, card := range slices.Concat(d.Cards, d.Solution) {
 		seconds += runSeconds(card.At - at)
-		if at = card.At; card.Rewind != nil {
+		at = card.At
+		if card.Rewind != nil {
 			at = card.Rewind.At
 		}
 		// A learner who solves a task sees the solution's results, but not its moves.

@@ -30,7 +30,8 @@ func (l *Lesson) Outline(lang string) (string, error) {
 			if card.At > now {
 				line("run", fmt.Sprintf("%.1f ms", float64(card.At-now)/1000))
 			}
-			if now = card.At; card.Title != "" {
+			now = card.At
+			if card.Title != "" {
 				card.Title = "[" + card.Title + "]"
 			}
 			if pick := card.Pick(); pick != nil {

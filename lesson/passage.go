@@ -55,7 +55,9 @@ func textLength(text string) (count int, chinese bool) {
 	for _, r := range plainText(text) {
 		switch {
 		case unicode.Is(unicode.Han, r):
-			count, chinese, inWord = count+1, true, false
+			count++
+			chinese = true
+			inWord = false
 		case unicode.IsSpace(r):
 			inWord = false
 		case !inWord && (unicode.IsLetter(r) || unicode.IsDigit(r)):
@@ -84,7 +86,9 @@ func (t *textReader) section(p *part) *textSection {
 			continue
 		}
 		for _, one := range t.passages(block) {
-			one.framing, one.pick, pick = framing, pick, nil
+			one.framing = framing
+			one.pick = pick
+			pick = nil
 			s.passages = append(s.passages, one)
 		}
 	}

@@ -69,7 +69,11 @@ func (p *player) branch() *player {
 func (p *player) become(q *player) {
 	fresh := q.branch()
 	fresh.saw = p.saw
-	fresh.marks, fresh.found, fresh.acted, fresh.judged, fresh.failed = p.marks, p.found, p.acted, p.judged, p.failed
+	fresh.marks = p.marks
+	fresh.found = p.found
+	fresh.acted = p.acted
+	fresh.judged = p.judged
+	fresh.failed = p.failed
 	*p = *fresh
 	p.cluster = fresh.cluster.Clone(p.see)
 }
@@ -92,7 +96,10 @@ func (p *player) see(e *sim.Event) {
 
 // enter starts a step and watches its goals.
 func (p *player) enter(s *Step) {
-	p.watch, p.results, p.began, p.marks = s.Watch(), Results{}, p.cluster.Now(), make(map[string]*player)
+	p.watch = s.Watch()
+	p.results = Results{}
+	p.began = p.cluster.Now()
+	p.marks = make(map[string]*player)
 }
 
 func (p *player) judge() {
@@ -168,7 +175,8 @@ func (p *player) execute(d *Instruction) error {
 		a := *d.Action
 		a.At = p.cluster.Now()
 		if d.At != nil {
-			if a.At = p.began + *d.At; a.At < p.cluster.Now() {
+			a.At = p.began + *d.At
+			if a.At < p.cluster.Now() {
 				return fmt.Errorf("%s: scheduled at %d µs, but the step has already run for %d µs", a.Do, *d.At, p.cluster.Now()-p.began)
 			}
 		}

@@ -100,7 +100,8 @@ var expressionErrors = []expressionError{
 
 // typeInWords returns the lesson author's name for a Go type.
 func typeInWords(goType string) string {
-	switch goType = strings.TrimPrefix(goType, "*"); {
+	goType = strings.TrimPrefix(goType, "*")
+	switch {
 	case strings.HasPrefix(goType, "[]"):
 		return "a list"
 	case strings.HasPrefix(goType, "func"):

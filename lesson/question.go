@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
@@ -21,9 +22,7 @@ func (l *Lesson) Question(s *Step, lang string) (q Question, ok bool) {
 	}
 	text := l.Text(lang).Steps[s.ID]
 	_, question, _ := l.arrange(s, text.sections[""].passages, l.isUnaided(s))
-	if q.Text = plainText(question.html); q.Text == "" {
-		q.Text = text.Title.Text
-	}
+	q.Text = cmp.Or(plainText(question.html), text.Title.Text)
 	for _, choice := range s.Ask {
 		q.Choices = append(q.Choices, text.Parts[choice.ID].Heading.Text)
 	}

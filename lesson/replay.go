@@ -81,7 +81,9 @@ func replay(ctx context.Context, opening, step *Step, script *script, began raft
 	start := p.cluster.Scenario(p.actions)
 	done = max(done, doneBefore(step, began, run.Actions))
 	run = WithoutGoals(run)
-	if !beginsWith(run, start) || began < start.Until || began > run.Until || done > len(run.Actions) || done > 0 && run.Actions[done-1].At > began {
+	beganInRun := start.Until <= began && began <= run.Until
+	doneBeforeStep := done <= 0 || done <= len(run.Actions) && run.Actions[done-1].At <= began
+	if !beginsWith(run, start) || !beganInRun || !doneBeforeStep {
 		return r, ErrOtherStart
 	}
 	rest := run.Actions[len(start.Actions):]
@@ -99,7 +101,8 @@ func replay(ctx context.Context, opening, step *Step, script *script, began raft
 			p.enter(step)
 			note := r.note(p, step)
 			p.found = func(f Result) {
-				if note(f); step.Goal(f.Goal).Interrupts(f.Missed) {
+				note(f)
+				if step.Goal(f.Goal).Interrupts(f.Missed) {
 					anchor = p.cluster.Now()
 				}
 			}
@@ -178,7 +181,9 @@ func beginsWith(run, start sim.Scenario) bool {
 		return false
 	}
 	prefix := sim.Scenario{Version: start.Version, Engine: run.Engine, Seed: run.Seed, Servers: run.Servers, Config: run.Config, Start: run.Start, Actions: run.Actions[:n]}
-	start.Broken, start.Until, start.Hash = prefix.Broken, 0, ""
+	start.Broken = prefix.Broken
+	start.Until = 0
+	start.Hash = ""
 	one, err := json.Marshal(prefix)
 	other, failed := json.Marshal(start)
 	return err == nil && failed == nil && bytes.Equal(one, other)

@@ -44,7 +44,9 @@ func (s *Step) withSeed(seeds map[string]uint64) *Step {
 	step.cache = new(stepCache)
 	if seed, ok := seeds[s.ID]; ok && s.Start != nil {
 		start := *s.Start
-		start.Seed, start.Config.Seed, start.Hash = seed, seed, ""
+		start.Seed = seed
+		start.Config.Seed = seed
+		start.Hash = ""
 		step.Start, step.Formerly = &start, nil
 		for _, former := range s.Formerly {
 			step.Formerly = append(step.Formerly, former.withSeed(seeds))

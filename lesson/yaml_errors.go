@@ -65,7 +65,8 @@ func explainYAML(raw []byte, err error) (line int, reason string) {
 func (r *fileReader) startsWithBang(n *yaml.Node) bool {
 	line := 0
 	for text := range bytes.Lines(r.source) {
-		if line++; line == n.Line {
+		line++
+		if line == n.Line {
 			chars := bytes.Runes(text)
 			return n.Column <= len(chars) && chars[n.Column-1] == '!'
 		}

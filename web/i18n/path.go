@@ -67,9 +67,13 @@ func (p *Printer) TimeBar(path *critical.Path, without raft.Micros) TimeBar {
 // apportion rounds the parts of a path to whole units that add up to its rounded total. It rounds up the largest remainders,
 // so a longer part never gets a smaller number.
 func apportion(path *critical.Path, unit raft.Micros) []raft.Micros {
-	times, order, left := make([]raft.Micros, len(path.Parts)), make([]int, len(path.Parts)), (path.Total+unit/2)/unit
+	times := make([]raft.Micros, len(path.Parts))
+	order := make([]int, len(path.Parts))
+	left := (path.Total + unit/2) / unit
 	for i, part := range path.Parts {
-		times[i], order[i], left = part.Span/unit, i, left-part.Span/unit
+		times[i] = part.Span / unit
+		order[i] = i
+		left -= times[i]
 	}
 	slices.SortStableFunc(order, func(i, j int) int {
 		a, b := path.Parts[i].Span, path.Parts[j].Span

@@ -68,7 +68,8 @@ func (h *Handlers) Search(w http.ResponseWriter, r *http.Request) error {
 
 func (h *Handlers) searchUnder(w http.ResponseWriter, r *http.Request, prefix string) error {
 	d := h.pageData(r, prefix)
-	if d.Question = question(r); d.Question != "" {
+	d.Question = question(r)
+	if d.Question != "" {
 		index := exportedIndex()
 		if index == nil {
 			hosted := h.Course.Personalize != nil
@@ -124,7 +125,8 @@ func (h *Handlers) ShowUnder(w http.ResponseWriter, r *http.Request, prefix stri
 	if prefix == "" { // class URLs are private
 		d.Unfolding = h.Site.LinkPreview(r)
 	}
-	switch d.Print = r.URL.Query().Get("print"); d.Print {
+	d.Print = r.URL.Query().Get("print")
+	switch d.Print {
 	case "", "worksheet":
 	case "answers":
 		d.RightAnswers = rightAnswers(l)

@@ -151,7 +151,10 @@ func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found
 	slices.SortStableFunc(best, func(i, j int) int { return cmp.Compare(scores[j], scores[i]) })
 	for _, i := range best[:min(len(best), maxResults)] {
 		f, quote := documents[i].Found, documents[i].bestParagraph(x.text.Parse(question+"\n"+matched[i]), translations[i], matched[i] != "")
-		f.Question, f.Text, f.Step, f.Matches = matched[i], quote.text, cmp.Or(quote.anchor, f.Step), q.Terms()
+		f.Question = matched[i]
+		f.Text = quote.text
+		f.Step = cmp.Or(quote.anchor, f.Step)
+		f.Matches = q.Terms()
 		found = append(found, f)
 	}
 	return found

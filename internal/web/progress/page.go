@@ -113,7 +113,9 @@ func (h *Handlers) refuse(w http.ResponseWriter, r *http.Request, typed string, 
 
 func (h *Handlers) render(w http.ResponseWriter, r *http.Request, status int, d ui.ProgressData) error {
 	h.Site.RememberLanguage(w, r)
-	d.Printer, d.Durable, d.Deleted = httpx.Printer(r), h.Learners.Durable(), r.URL.Query().Has("deleted")
+	d.Printer = httpx.Printer(r)
+	d.Durable = h.Learners.Durable()
+	d.Deleted = r.URL.Query().Has("deleted")
 	d.RetentionDays = learner.RetentionDays
 	w.Header().Set("Cache-Control", "no-store")
 	return h.Site.Render(w, r, status, ui.ProgressPage(d))

@@ -50,7 +50,9 @@ func (h *Handlers) Personalize(r *http.Request, l *lesson.Lesson, typed string, 
 	if err != nil || step == nil { // creating the session reports an unknown step
 		return err
 	}
-	request.Learner, request.Step, request.Seeds = string(code), step.ID, map[string]uint64{}
+	request.Learner = string(code)
+	request.Step = step.ID
+	request.Seeds = map[string]uint64{}
 	for i, s := range variant.Steps {
 		if s.Start != nil && s.Start.Seed != l.Steps[i].Start.Seed {
 			request.Seeds[s.ID] = s.Start.Seed

@@ -130,7 +130,8 @@ func (h *Handlers) SaveSession(w http.ResponseWriter, r *http.Request, s *sessio
 		if rejection.Run.Run != run.Run {
 			continue
 		}
-		if out.Refused = refusedOtherRun; errors.Is(rejection.Err, learner.ErrRunTooLong) {
+		out.Refused = refusedOtherRun
+		if errors.Is(rejection.Err, learner.ErrRunTooLong) {
 			out.Refused = refusedTooLong
 		}
 	}
