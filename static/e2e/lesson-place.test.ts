@@ -41,16 +41,14 @@ test("Learn leads back to the closing exercises until they are over", async ({ p
   const { page } = await visit(`${program.url}/lessons/one-leader?step=survive`);
   const learner = new Learner(page);
   await learner.playUntil(({ id }) => id.includes("The write is on all three running servers"));
-  const exercise = page.locator(".practice .card .body");
+  const exercise = page.locator(".practice:has(.skip-exercise):has(.figure) .card .body");
   await page.evaluate(pressObviousButton, "result");
-  await exercise.locator("button").first().waitFor();
   const question = await exercise.innerText();
   const comeBack = async (): Promise<void> => {
     await page.goto(`${program.url}/lessons`);
     await page.locator(".resume a").click();
   };
   await comeBack();
-  await exercise.locator("button").first().waitFor();
   assert.equal(await exercise.innerText(), question);
   await learner.playUntil("summary");
   await comeBack();

@@ -187,11 +187,19 @@ test("a task offers the options that the course explains, and shows one for as l
   await learner.card.locator('[data-move="options"]').tap();
   const items = v.page.getByRole("menuitem", { name: /^Turn on/ });
   await items.first().waitFor();
-  assert.equal(await items.count(), 3);
+  assert.equal(await items.count(), 2, "leases need CheckQuorum first");
   await items.first().tap();
   await learner.card.getByText("PreVote: on").waitFor();
   await learner.use("back");
   await learner.card.locator(".in-force").waitFor({ state: "detached" });
+});
+
+test("Explore has no caption about what the lesson has already repaired", async (stage) => {
+  const { v, learner } = await open(stage, "same-logs", "gap");
+  await learner.playUntil(({ step }) => step === "conflict");
+  await learner.use("back");
+  await learner.use("explore");
+  await v.page.locator("pg-narration").getByText("S1 is the leader").waitFor();
 });
 
 test("a hasty learner can't run past a card or repeat a move", async (stage) => {

@@ -38,7 +38,9 @@ function leavesChange(moves: readonly Command[]): boolean {
 /** Makes the moves of a task's solution as the learner's own, one at a time, and checks the response to each. */
 export async function solveUnaided(page: Page, deck: Deck): Promise<void> {
   const learner = new Learner(page);
-  const moves = (deck.solution ?? []).flatMap((card) => movesOf(card).map((command) => ({ command, at: card.at })));
+  const moves = (deck.solution ?? []).flatMap((card) =>
+    movesOf(card).map((command) => ({ command, at: card.rewind?.at ?? card.at })),
+  );
   const made: Command[] = [];
   const { step } = await learner.playUntil("task");
   const look = (): Promise<string> => learner.card.innerText();
