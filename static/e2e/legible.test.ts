@@ -68,8 +68,8 @@ async function go(v: Visit, url: URL, lang: string, pending: Set<unknown>): Prom
   const reply = await v.page.goto(url.href);
   // Playwright gives no reply for a page that replaces its URL at once.
   if (reply) assert.equal(reply.status(), url.pathname === "/no-such-page" ? 404 : 200, url.href);
+  await v.arrived();
   pending.clear();
-  await v.typeface();
   await v.page.locator('[data-connection="connecting"], [data-opening]').waitFor({ state: "detached" });
   await settled(v, pending);
   // A class greets its teacher with its code.
