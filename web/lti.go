@@ -17,7 +17,9 @@ import (
 func (s *Server) addLTI() error {
 	h := s.handlers
 	group := &ltiweb.Handlers{Site: h.site, Log: s.log, Assignments: s.assignments, Choose: h.assignments.Choose, AsProblem: assignments.AsProblem}
-	h.mountLTI, h.assignments.PlatformPanel, h.assignments.NewClass = group.Mount, group.Panel, group.NewClass
+	h.mountLTI = group.Mount
+	h.assignments.PlatformPanel = group.Panel
+	h.assignments.NewClass = group.NewClass
 	if s.options.LTIFile == "" {
 		return nil
 	}

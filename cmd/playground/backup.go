@@ -32,7 +32,8 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 		}
 		defer os.RemoveAll(o.dir)
 		code := copyBetween(ctx, o, true, log, stderr, func(r transfer.Report, err error) int {
-			if damage = r.Damaged; err != nil && !errors.Is(err, transfer.ErrDamaged) {
+			damage = r.Damaged
+			if err != nil && !errors.Is(err, transfer.ErrDamaged) {
 				return failed(stderr, fmt.Errorf("no backup was made: %w", err))
 			}
 			return exitOK

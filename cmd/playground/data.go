@@ -176,7 +176,9 @@ func openCluster(ctx context.Context, o dataOptions, log *slog.Logger, stderr io
 func parseStores(command, usage string, names, args []string, stderr io.Writer) (subcommand string, o dataOptions, flags *flagSet, err error) {
 	where := beforeRest
 	if len(args) > 0 && slices.Contains(names, args[0]) {
-		subcommand, command, args, where = args[0], command+" "+args[0], args[1:], beforeFiles
+		subcommand, args = args[0], args[1:]
+		command += " " + subcommand
+		where = beforeFiles
 	}
 	flags = newFlags(command, usage, stderr)
 	flags.StringVar(&o.dir, "data", "", "the data `directory` (or PLAYGROUND_DATA)")
@@ -227,7 +229,8 @@ func (o *dataOptions) chooseBoth(env environment) error {
 // chooseStore leaves either a data directory or NATS in the options.
 func (o *dataOptions) chooseStore(env environment) error {
 	if o.dir == "" && o.cluster == "" {
-		if o.cluster = env("PLAYGROUND_CLUSTER"); o.cluster == "" { // as for the server, a cluster takes precedence
+		o.cluster = env("PLAYGROUND_CLUSTER")
+		if o.cluster == "" { // as for the server, a cluster takes precedence
 			o.dir = env("PLAYGROUND_DATA")
 		}
 	}

@@ -188,9 +188,12 @@ func (f *flagSet) wrongCommand(words, names []string) error {
 // misuse reports a mistake in the command line in two lines: what is wrong, and where the help is.
 func (f *flagSet) misuse(format string, args ...any) error {
 	err := fmt.Errorf(format, args...)
-	prefix, command, topic := "playground", "playground", "options"
+	prefix := "playground"
+	command := "playground"
+	topic := "options"
 	if f.Name() != "" {
-		prefix, command = prefix+": "+f.Name(), command+" "+f.Name()
+		prefix += ": " + f.Name()
+		command += " " + f.Name()
 	}
 	if f.hasCommands {
 		topic = "commands"

@@ -70,7 +70,9 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		return exitOK
 	}
 	defer listener.Close()
-	c.web.Listener, c.web.Contained, c.web.Addresses = listener.Addr(), desktop.InContainer(env), lan.Addresses
+	c.web.Listener = listener.Addr()
+	c.web.Contained = desktop.InContainer(env)
+	c.web.Addresses = lan.Addresses
 
 	c.limits.Memory = availableMemory()
 	keepWithinMemory(c.limits.Memory)

@@ -14,12 +14,15 @@ import (
 func warnOfUnknown(variables []string, log *slog.Logger) {
 	var known, names []string
 	for _, o := range options() {
-		known, names = append(known, o.env()), append(names, o.name)
+		known = append(known, o.env())
+		names = append(names, o.name)
 	}
 	for _, variable := range variables {
 		name, value, _ := strings.Cut(variable, "=")
 		upper := strings.ToUpper(name)
-		if !strings.HasPrefix(upper, desktop.VariablePrefix) || slices.Contains(known, name) || runtime.GOOS == "windows" && slices.Contains(known, upper) || isOfService(name, value) {
+		isOurs := strings.HasPrefix(upper, desktop.VariablePrefix) && !isOfService(name, value)
+		isKnown := slices.Contains(known, name) || runtime.GOOS == "windows" && slices.Contains(known, upper)
+		if !isOurs || isKnown {
 			continue
 		}
 		if meant := nearest(strings.TrimPrefix(upper, desktop.VariablePrefix), names); meant != "" {

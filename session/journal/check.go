@@ -14,7 +14,9 @@ import (
 func ValidName(name string) bool {
 	for i := range len(name) {
 		c := name[i]
-		if !('a' <= c && c <= 'z' || '0' <= c && c <= '9' || i > 0 && (c == '_' || c == '-')) {
+		isAlphanumeric := 'a' <= c && c <= 'z' || '0' <= c && c <= '9'
+		isSeparator := i > 0 && (c == '_' || c == '-')
+		if !isAlphanumeric && !isSeparator {
 			return false
 		}
 	}

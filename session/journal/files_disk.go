@@ -148,7 +148,9 @@ func (f *Files) append(name string, o *owned, records [][]byte) error {
 		o.suspect = f.cut(name, o.size) != nil
 		return err
 	}
-	o.reached, o.size, o.crc = o.reached+Position(len(records)), size, crc
+	o.reached += Position(len(records))
+	o.size = size
+	o.crc = crc
 	return nil
 }
 

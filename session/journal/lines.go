@@ -135,7 +135,9 @@ func parseLines(name string, data []byte) (parsed, error) {
 		}
 		offset += length + 1
 		if !more {
-			p.size, p.crc, finished = int64(offset), crc, len(p.records)
+			p.size = int64(offset)
+			p.crc = crc
+			finished = len(p.records)
 		}
 	}
 	if p.header == nil {

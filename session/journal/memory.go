@@ -196,7 +196,9 @@ func (m *Memory) Quarantine(ctx context.Context, name string, token Token, reaso
 func (m *Memory) Close() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.closed, m.all, m.bytes = true, nil, 0
+	m.closed = true
+	m.all = nil
+	m.bytes = 0
 	return nil
 }
 

@@ -90,7 +90,8 @@ func (s *store) free(name string) {
 	s.stored--
 	if owner, known := s.owners[name]; known {
 		delete(s.owners, name)
-		if s.perOwner[owner]--; s.perOwner[owner] == 0 {
+		s.perOwner[owner]--
+		if s.perOwner[owner] == 0 {
 			delete(s.perOwner, owner)
 		}
 	}

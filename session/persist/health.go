@@ -82,7 +82,9 @@ func (s *store) found(err error) {
 	case err == nil && h.err != nil:
 		s.options.Log.Info("storage recovered; accepting new clusters again")
 	}
-	h.err, h.refuses, h.checked = err, h.refuses && err != nil, time.Now()
+	h.err = err
+	h.refuses = h.refuses && err != nil
+	h.checked = time.Now()
 }
 
 // fails records a failed write.
@@ -93,7 +95,9 @@ func (s *store) fails(err error) {
 	if !h.refuses {
 		s.options.Log.Error("storage is unavailable, so new clusters and commands are being rejected; existing data is safe", "error", err, "cure", s.cureOf(err))
 	}
-	h.err, h.refuses, h.checked = err, true, time.Now()
+	h.err = err
+	h.refuses = true
+	h.checked = time.Now()
 }
 
 func (s *store) cureOf(err error) string {

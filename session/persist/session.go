@@ -42,7 +42,9 @@ func (k *session) begin() error {
 	}
 	token, err := k.store.create(k)
 	if err == nil {
-		k.token, k.header, k.savedAt = token, nil, time.Now()
+		k.token = token
+		k.header = nil
+		k.savedAt = time.Now()
 	}
 	return err
 }
@@ -162,7 +164,8 @@ func (k *session) reach(at Mark) error {
 		return err
 	}
 	err := k.store.journals.Reached(context.Background(), k.name, k.token, k.at, encode(m))
-	if k.marked = m; err != nil {
+	k.marked = m
+	if err != nil {
 		k.marked = mark{} // it is unknown whether the mark was stored, so the next one is written in any case
 	}
 	return err

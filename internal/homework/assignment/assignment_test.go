@@ -113,7 +113,7 @@ func TestOnlyTheKeyOpensTheResults(t *testing.T) {
 			t.Errorf("%q: got %v", guess, err)
 		}
 	}
-	stored, err := c.records.Get(t.Context(), assignmentKey(c.current().ID))
+	stored, err := c.records.Get(t.Context(), RecordKey(c.current().ID))
 	if err != nil || strings.Contains(string(stored.Value), string(c.key)) {
 		t.Errorf("the key is stored: %s, %v", stored.Value, err)
 	}
@@ -364,10 +364,10 @@ func TestStoredFormats(t *testing.T) {
 		t.Errorf("got %+v", a)
 	}
 	for _, unreadable := range []string{`{"version":99}`, `{"version":1,`} {
-		c.must(c.put(t.Context(), assignmentKey(a.ID), []byte(unreadable)))
+		c.must(c.put(t.Context(), RecordKey(a.ID), []byte(unreadable)))
 		_, err := c.ByID(t.Context(), a.ID)
 		swept := c.Sweep(t.Context(), time.Now())
-		if !errors.Is(err, storeerr.ErrUnavailable) || swept == nil || !slices.Contains(c.storedKeys(), assignmentKey(a.ID)) {
+		if !errors.Is(err, storeerr.ErrUnavailable) || swept == nil || !slices.Contains(c.storedKeys(), RecordKey(a.ID)) {
 			t.Errorf("%s: got %v, and from Sweep %v", unreadable, err, swept)
 		}
 	}

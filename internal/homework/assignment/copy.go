@@ -15,9 +15,6 @@ import (
 // IDOf returns the assignment that a key of the record store holds. ok is false for other kinds of records.
 func IDOf(key string) (id string, ok bool) { return strings.CutPrefix(key, assignmentPrefix+".") }
 
-// RecordKey is the inverse of IDOf.
-func RecordKey(id string) string { return assignmentKey(id) }
-
 // Memberships returns what an assignment in a store says about its present and former students.
 func Memberships(ctx context.Context, r *records.Store, id string) (map[learner.ID]learner.Membership, error) {
 	stored, err := read(ctx, r, id)
@@ -49,12 +46,12 @@ func Copy(ctx context.Context, from, to *records.Store, id string, fromBackup bo
 	if err != nil && !errors.Is(err, ErrUnknown) {
 		return false, err
 	}
-	err = from.CombineInto(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
-		result, err := parse(records.Record{Key: assignmentKey(id), Value: source})
+	err = from.CombineInto(ctx, to, RecordKey(id), func(source, destination []byte) ([]byte, error) {
+		result, err := parse(records.Record{Key: RecordKey(id), Value: source})
 		if err != nil {
 			return nil, err
 		}
-		switch there, err := parse(records.Record{Key: assignmentKey(id), Value: destination}); {
+		switch there, err := parse(records.Record{Key: RecordKey(id), Value: destination}); {
 		case err == nil:
 			there.combine(result)
 			result = there
@@ -80,7 +77,9 @@ func Copy(ctx context.Context, from, to *records.Store, id string, fromBackup bo
 // destination stay removed, but nothing that happened at the source removes a student here.
 func (a *storedAssignment) combine(source *storedAssignment) {
 	if cmp.Or(source.Edited.Compare(a.Edited), source.Changed.Compare(a.Changed)) > 0 {
-		a.Settings, a.Edited, a.Exercises = source.Settings, source.Edited, source.Exercises
+		a.Settings = source.Settings
+		a.Edited = source.Edited
+		a.Exercises = source.Exercises
 		if source.Rubrics != nil {
 			a.Rubrics = source.Rubrics
 		}
@@ -101,7 +100,10 @@ func (a *storedAssignment) combine(source *storedAssignment) {
 			a.Students = append(a.Students, theirs)
 		case ours != nil:
 			if theirs.Renamed.After(ours.Renamed) {
-				ours.Name, ours.Identifier, ours.Joined, ours.Renamed = theirs.Name, theirs.Identifier, theirs.Joined, theirs.Renamed
+				ours.Name = theirs.Name
+				ours.Identifier = theirs.Identifier
+				ours.Joined = theirs.Joined
+				ours.Renamed = theirs.Renamed
 			}
 			if theirs.Extended.After(ours.Extended) {
 				ours.Extension, ours.Extended = theirs.Extension, theirs.Extended

@@ -169,7 +169,7 @@ func TestOnlyRecordsThatNeedItHaveTheNewestFormat(t *testing.T) {
 	}
 	want := func(c class, student learner.ID, ofAssignment, ofStudent int) {
 		t.Helper()
-		if a, s := version(assignmentKey(c.key.ID())), version("learner."+string(student)); a.Version != ofAssignment || s.Version != ofStudent {
+		if a, s := version(RecordKey(c.key.ID())), version("learner."+string(student)); a.Version != ofAssignment || s.Version != ofStudent {
 			t.Errorf("got the versions %v and %v, want %d and %d", a, s, ofAssignment, ofStudent)
 		}
 	}

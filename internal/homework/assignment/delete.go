@@ -61,7 +61,7 @@ func (s *Store) Delete(ctx context.Context, id string) error {
 	if err := s.deleteContents(ctx, id); err != nil {
 		return err
 	}
-	return s.records.Delete(ctx, assignmentKey(id))
+	return s.records.Delete(ctx, RecordKey(id))
 }
 
 // deleteContents removes an assignment's roster and its students' work. It writes nothing.

@@ -21,7 +21,9 @@ func (a *Assignment) countDropped(e *Entry) {
 	for _, slot := range slots {
 		item := e.Exercise(a, slot)
 		if item.Score.Reached > 0 && item.Score.Reached*e.Score.Total >= e.Score.Reached*Point {
-			e.Score, e.Exercises, e.dropped = e.Score.add(item.Score), e.Exercises.add(item.Score), append(e.dropped, slot)
+			e.Score = e.Score.add(item.Score)
+			e.Exercises = e.Exercises.add(item.Score)
+			e.dropped = append(e.dropped, slot)
 			e.noteMarked(item.marked, a.DueFor(e.Student))
 		}
 	}
@@ -35,7 +37,8 @@ func (a *Assignment) droppedSlots(e Entry) (all []bank.Slot) {
 	}
 	for _, idea := range practice.Ideas() {
 		for slot, assigned := last[idea]; assigned && slot.N < a.Grading.PerIdea; {
-			if slot.N++; len(e.Work.Exercises[slot.Key()]) > 0 || e.Work.GrantedPoint(slot.Key()) != nil {
+			slot.N++
+			if len(e.Work.Exercises[slot.Key()]) > 0 || e.Work.GrantedPoint(slot.Key()) != nil {
 				all = append(all, slot)
 			}
 		}

@@ -111,7 +111,9 @@ func (s *Store) countLowered(ctx context.Context, before *Assignment, change fun
 func (s *Store) Preview(current *Assignment, settings Settings) *Assignment {
 	a := &Assignment{}
 	if current != nil && current.Grading.Correctness == settings.Grading.Correctness {
-		a.Settings, a.Rubrics, a.Exercises = current.Settings, current.Rubrics, current.Exercises
+		a.Settings = current.Settings
+		a.Rubrics = current.Rubrics
+		a.Exercises = current.Exercises
 	}
 	s.assign(a, settings)
 	return a

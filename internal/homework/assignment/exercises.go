@@ -43,7 +43,8 @@ func (s *Store) assignExercises(a *Assignment, before Settings) {
 			all = append(all, bank.Slots(idea, a.Grading.PerIdea)...)
 		}
 	}
-	if a.Exercises = all; a.Secret == "" && len(all) > 0 {
+	a.Exercises = all
+	if a.Secret == "" && len(all) > 0 {
 		a.Secret = rand.Text()
 	}
 }

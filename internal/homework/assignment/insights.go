@@ -82,7 +82,8 @@ func (r *Results) Mistakes() (all []Mistake) {
 	picks, answers := map[choice]int{}, map[choice]int{}
 	for _, row := range r.Rows {
 		for _, p := range row.Best.trail.predictions {
-			if answered[p.step]++; !p.Right {
+			answered[p.step]++
+			if !p.Right {
 				wrong[p.step]++
 				picks[choice{p.step, p.Pick}]++
 				answers[choice{p.step, p.Answer}]++

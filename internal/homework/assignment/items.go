@@ -54,7 +54,8 @@ func (item Item) MayGrantPoint() bool { return item.Score.Reached < item.Score.T
 
 // MayGrantAttempt reports whether the student can no longer earn the whole point without a granted attempt.
 func (item Item) MayGrantAttempt() bool {
-	return item.MayGrantPoint() && item.repeatable && (item.Next < Point || item.lost || item.overdue) && item.spent() < maxGrantedAttempt
+	lacksFullAttempt := item.Next < Point || item.lost || item.overdue
+	return item.MayGrantPoint() && item.repeatable && lacksFullAttempt && item.spent() < maxGrantedAttempt
 }
 
 // IsFinal reports whether only the point itself can be granted, because an attempt would show nothing new or is beyond the limit.
@@ -99,7 +100,9 @@ func (e Entry) addAttempt(item *Item, right bool, at, due time.Time) {
 	case right && isLate(at, due):
 		s.Late = worth - s.Reached
 	case right:
-		s.Reached, s.Late, item.counted = worth, 0, item.Attempts
+		s.Reached = worth
+		s.Late = 0
+		item.counted = item.Attempts
 	}
 	if item.marked.IsZero() || !isLate(at, due) {
 		item.marked = at
@@ -110,7 +113,9 @@ func (e Entry) addAttempt(item *Item, right bool, at, due time.Time) {
 func (e Entry) settle(item Item, open bool, due time.Time) Item {
 	switch g := e.Work.GrantedPoint(item.Key); {
 	case g != nil && item.Score.Reached < Point:
-		item.Score, item.Granted, item.marked = Score{Reached: Point, Total: Point}, true, excuseLateness(g.At, due)
+		item.Score = Score{Reached: Point, Total: Point}
+		item.Granted = true
+		item.marked = excuseLateness(g.At, due)
 	case !open:
 		item.Score.Missed = Point - item.Score.Reached - item.Score.Late
 	case item.repeatable:
@@ -143,11 +148,13 @@ func (e Entry) Question(a *Assignment, lesson string, step rubric.Step) Item {
 	answers, closed := e.Work.Answers(lesson, step.ID)
 	for _, answer := range answers {
 		right := answer.Pick == step.Right[0]
-		if e.addAttempt(&item, right, answer.At, due); right {
+		e.addAttempt(&item, right, answer.At, due)
+		if right {
 			closed, item.repeatable = true, false // each choice can be picked only once
 		}
 	}
-	if item = e.settle(item, !closed, due); step.IsExcused(step.Right) && item.Score.Reached == 0 {
+	item = e.settle(item, !closed, due)
+	if step.IsExcused(step.Right) && item.Score.Reached == 0 {
 		return Item{}
 	}
 	return item
@@ -218,7 +225,8 @@ func (a *Assignment) gradeCorrectness(e *Entry, lessons []*lesson.Lesson) {
 	}
 	for _, slot := range a.Exercises {
 		score := count(e.Exercise(a, slot))
-		if e.Exercises = e.Exercises.add(score); !score.Done() && !slot.Available() {
+		e.Exercises = e.Exercises.add(score)
+		if !score.Done() && !slot.Available() {
 			e.Doubt = LessonChanged
 		}
 	}
@@ -226,7 +234,9 @@ func (a *Assignment) gradeCorrectness(e *Entry, lessons []*lesson.Lesson) {
 		l, blocked := Find(lessons, r.Lesson), false
 		for _, step := range r.Steps {
 			question, task := count(e.Question(a, r.Lesson, step)), count(e.Task(a, r.Lesson, step))
-			e.Questions, e.Tasks, e.Lessons[i] = e.Questions.add(question), e.Tasks.add(task), e.Lessons[i].add(question).add(task)
+			e.Questions = e.Questions.add(question)
+			e.Tasks = e.Tasks.add(task)
+			e.Lessons[i] = e.Lessons[i].add(question).add(task)
 			// If the right answer has changed, an answer that was marked as wrong may have been right.
 			blocked = blocked || question.Reached+question.Late == 0 && question.Total > 0 && step.Blocks(step.Right, l)
 			step.Right = nil

@@ -42,7 +42,9 @@ func (s *Store) resolve(ctx context.Context, a *Assignment) error {
 		}
 		assigned = append(assigned, r)
 	}
-	a.Rubrics, a.Lessons, a.Unsplit = nil, nil, nil
+	a.Rubrics = nil
+	a.Lessons = nil
+	a.Unsplit = nil
 	for _, r := range assigned {
 		parts := s.split(r)
 		if len(parts) > 1 {

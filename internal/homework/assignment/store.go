@@ -34,9 +34,11 @@ const (
 	rubricsPrefix    = "rubrics"
 )
 
-func assignmentKey(id string) string { return assignmentPrefix + "." + id }
-func rosterKey(id string) string     { return rosterPrefix + "." + id }
-func rubricsKey(id string) string    { return rubricsPrefix + "." + id }
+// RecordKey returns an assignment's key in the record store.
+func RecordKey(id string) string { return assignmentPrefix + "." + id }
+
+func rosterKey(id string) string  { return rosterPrefix + "." + id }
+func rubricsKey(id string) string { return rubricsPrefix + "." + id }
 
 // storedAssignment has the students in the same record, so that joining, merging and deleting can't interleave.
 type storedAssignment struct {
@@ -90,7 +92,7 @@ func (s *Store) Create(ctx context.Context, settings Settings) (Key, error) {
 	if err != nil {
 		return "", err
 	}
-	return key, s.put(ctx, assignmentKey(key.ID()), value)
+	return key, s.put(ctx, RecordKey(key.ID()), value)
 }
 
 func (s *Store) put(ctx context.Context, key string, value []byte) error {
@@ -154,7 +156,7 @@ func (s *Store) ByReviewKey(ctx context.Context, id, key string) (*Assignment, e
 
 // read returns an assignment as it is stored.
 func read(ctx context.Context, from *records.Store, id string) (*storedAssignment, error) {
-	r, err := from.Get(ctx, assignmentKey(id))
+	r, err := from.Get(ctx, RecordKey(id))
 	if errors.Is(err, records.ErrNotFound) {
 		return nil, ErrUnknown
 	}
@@ -214,7 +216,7 @@ func (s *Store) updateTrashed(ctx context.Context, id string, change func(*store
 	writer := &s.writers[crc32.ChecksumIEEE([]byte(id))%uint32(len(s.writers))]
 	writer.Lock()
 	defer writer.Unlock()
-	return s.records.Update(ctx, assignmentKey(id), func(r *records.Record) (err error) {
+	return s.records.Update(ctx, RecordKey(id), func(r *records.Record) (err error) {
 		if r.Revision == 0 {
 			return ErrUnknown
 		}

@@ -20,7 +20,7 @@ func TestReadingOrRenamingKeepsAnAssignmentOpenToTheReleaseThatWroteIt(t *testin
 	c := newQuizClass(t, records.InMemory(quiet), time.Time{})
 	c.student("ann", "a", "b")
 	c.forgetRubrics()
-	before, err := c.records.Get(t.Context(), assignmentKey(c.key.ID()))
+	before, err := c.records.Get(t.Context(), RecordKey(c.key.ID()))
 	c.must(err)
 	c.want("ann:100")
 	c.must(c.Sweep(t.Context(), time.Now()))

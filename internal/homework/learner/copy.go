@@ -17,9 +17,6 @@ func IDOf(key string) (id ID, ok bool) {
 	return ID(rest), ok
 }
 
-// RecordKey is the inverse of IDOf.
-func RecordKey(id ID) string { return keyOf(id) }
-
 // Membership says what the destination of a copy knows about a learner.
 type Membership int
 
@@ -56,7 +53,7 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	case err == nil && there.Forward != "":
 		return ErrForward
 	case err == nil:
-		return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), combiner(id))
+		return c.From.records.CombineInto(ctx, c.To.records, RecordKey(id), combiner(id))
 	case !errors.Is(err, records.ErrNotFound) && !errors.Is(err, records.ErrDamaged):
 		return err
 	}
@@ -68,7 +65,7 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 		return records.ErrNewer
 	}
 	wasThere := membership == Listed || c.FromBackup && source.Group != ""
-	return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), func(value, destination []byte) ([]byte, error) {
+	return c.From.records.CombineInto(ctx, c.To.records, RecordKey(id), func(value, destination []byte) ([]byte, error) {
 		if _, err := decode(records.Record{Value: destination}); errors.Is(err, records.ErrDamaged) {
 			destination = nil
 		}
@@ -123,7 +120,7 @@ func (c Copier) CopyForward(ctx context.Context, id ID) error {
 	if err != nil {
 		return err
 	}
-	return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), func(forward, _ []byte) ([]byte, error) { return forward, nil })
+	return c.From.records.CombineInto(ctx, c.To.records, RecordKey(id), func(forward, _ []byte) ([]byte, error) { return forward, nil })
 }
 
 // repair gives a learner at the destination an empty record if theirs is lost, and the source had none to replace it.
@@ -170,12 +167,12 @@ func combiner(id ID) records.CombineFunc {
 		if destination == nil {
 			return source, nil
 		}
-		result := records.Record{Key: keyOf(id), Value: destination}
+		result := records.Record{Key: RecordKey(id), Value: destination}
 		ours, err := decode(result)
 		if err != nil {
 			return nil, err
 		}
-		theirs, err := decode(records.Record{Key: keyOf(id), Value: source})
+		theirs, err := decode(records.Record{Key: RecordKey(id), Value: source})
 		if err != nil {
 			return nil, err
 		}

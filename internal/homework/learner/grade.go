@@ -159,7 +159,8 @@ func (s *Store) Save(ctx context.Context, code Code, l *lesson.Lesson, w Work) (
 		fresh = func() *stored { return newRecord(code, "") }
 	}
 	exists := !value.Changed.IsZero()
-	if code.Enrolled() || !s.records.Crowded(ctx) && (exists || w.MayCreate == nil || w.MayCreate()) {
+	mayHaveRecord := func() bool { return exists || w.MayCreate == nil || w.MayCreate() } // MayCreate counts against a limit
+	if code.Enrolled() || !s.records.Crowded(ctx) && mayHaveRecord() {
 		updated, err := s.update(ctx, value.ID, fresh, func(v *stored) error {
 			if !slices.Contains(v.Codes, code.hash()) {
 				return ErrUnknown

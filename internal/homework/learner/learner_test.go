@@ -333,12 +333,12 @@ func TestUnreadableRecordIsNotReplaced(t *testing.T) {
 	must(t, err)
 	s := visitor(t, NewStore(files), "two-leaders")
 	s.save(Work{Step: "two"})
-	path := filepath.Join(dir, "r-"+keyOf(s.id))
+	path := filepath.Join(dir, "r-"+RecordKey(s.id))
 	if stored, err := os.ReadFile(path); err != nil || strings.Contains(string(stored), string(s.code)) {
 		t.Errorf("the file contains the code, or can't be read: %v", err)
 	}
 	for _, damage := range []func(){
-		func() { recordstest.Set(t, files, keyOf(s.id), `{"version":99}`) },
+		func() { recordstest.Set(t, files, RecordKey(s.id), `{"version":99}`) },
 		func() { must(t, os.Truncate(path, 10)) },
 	} {
 		damage()
@@ -385,7 +385,7 @@ func TestOutlineAgreesWithTheWholeRecord(t *testing.T) {
 		}
 		s.save(work)
 	}
-	r, err := s.store.records.Get(t.Context(), keyOf(s.id))
+	r, err := s.store.records.Get(t.Context(), RecordKey(s.id))
 	must(t, err)
 	saved := strings.Replace(string(r.Value), `"runs":`, `"adopted":true,"runs":`, 1)
 	const turn = `{"given":{"a":["\\","\"]}"]},"right":true,"at":"2030-01-02T03:04:05.678Z"},{"given":null,"misconception":"m","at":"2030-01-02T03:04:06Z"}`

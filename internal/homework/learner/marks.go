@@ -136,7 +136,8 @@ func (s *Store) Answer(ctx context.Context, id ID, l *lesson.Lesson, step *lesso
 			return nil
 		}
 		work, answer := v.begin(l).editStep(step.ID), Answer{pick.ID, now(), pick.Right || len(earlier)+1 >= attempts}
-		if work.Answers = append(work.Answers, answer); work.Pick == "" {
+		work.Answers = append(work.Answers, answer)
+		if work.Pick == "" {
 			work.Pick, work.Picked = answer.Pick, answer.At
 		}
 		return nil

@@ -70,7 +70,8 @@ func (p Practice) Merged(other Practice) Practice {
 	}
 	recent := []Attempt{}
 	for _, a := range attempts {
-		if remaining[a.quota()]--; remaining[a.quota()] < attemptsPerIdea {
+		remaining[a.quota()]--
+		if remaining[a.quota()] < attemptsPerIdea {
 			recent = append(recent, a)
 		}
 	}

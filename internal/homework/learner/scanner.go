@@ -55,7 +55,8 @@ func (s *scanner) members() iter.Seq[[]byte] {
 				s.expect(',')
 			}
 			key := s.text()
-			if s.expect(':'); !yield(key) {
+			s.expect(':')
+			if !yield(key) {
 				return
 			}
 		}
@@ -101,7 +102,8 @@ func (s *scanner) skip() []byte {
 	for depth := 0; s.at < len(s.data); s.at++ {
 		switch s.data[s.at] {
 		case '"':
-			if s.skipText(); s.failed {
+			s.skipText()
+			if s.failed {
 				return nil
 			}
 		case '{', '[':

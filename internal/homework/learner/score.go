@@ -87,13 +87,17 @@ func (r *Record) Blocked(by rubric.Rubric, l *lesson.Lesson) bool {
 			if _, ok := work.earned(item); ok {
 				continue
 			}
-			if lacksAny = true; step.Blocks(item, l) {
+			lacksAny = true
+			if step.Blocks(item, l) {
 				return true
 			}
 		}
 	}
+	if !by.Assumed {
+		return false
+	}
 	// The lesson may have changed before the rubric was taken. Goals that the lesson doesn't have give that away.
-	return by.Assumed && (len(by.Steps) == 0 || lacksAny && (l == nil || r.hasGoalsOutside(l)))
+	return len(by.Steps) == 0 || lacksAny && (l == nil || r.hasGoalsOutside(l))
 }
 
 func (r *Record) hasGoalsOutside(l *lesson.Lesson) bool {

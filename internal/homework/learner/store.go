@@ -64,7 +64,8 @@ type stored struct {
 	Record
 }
 
-func keyOf(id ID) string { return keyPrefix + string(id) }
+// RecordKey returns a learner's key in the record store.
+func RecordKey(id ID) string { return keyPrefix + string(id) }
 
 func decode(r records.Record) (*stored, error) {
 	var value stored
@@ -98,7 +99,7 @@ func (v *stored) encodeInto(r *records.Record) (err error) {
 
 // get returns what is stored under an ID, which may be a forward. Its errors are those of the record store.
 func (s *Store) get(ctx context.Context, id ID) (*stored, error) {
-	r, err := s.records.Get(ctx, keyOf(id))
+	r, err := s.records.Get(ctx, RecordKey(id))
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +114,7 @@ func (s *Store) load(ctx context.Context, id ID) (*stored, error) {
 // loadWith is load with a choice of decoder.
 func (s *Store) loadWith(ctx context.Context, id ID, decode func(records.Record) (*stored, error)) (*stored, error) {
 	for range maxForwards {
-		r, err := s.records.Get(ctx, keyOf(id))
+		r, err := s.records.Get(ctx, RecordKey(id))
 		if errors.Is(err, records.ErrNotFound) {
 			return nil, ErrUnknown
 		}
@@ -145,7 +146,7 @@ var errForwarded = errors.New("the record has moved")
 func (s *Store) update(ctx context.Context, id ID, fresh func() *stored, change func(*stored) error) (*stored, error) {
 	var value *stored
 	for range maxForwards {
-		err := s.records.Update(ctx, keyOf(id), func(r *records.Record) (err error) {
+		err := s.records.Update(ctx, RecordKey(id), func(r *records.Record) (err error) {
 			switch {
 			case r.Revision != 0:
 				value, err = decode(*r)
@@ -168,7 +169,8 @@ func (s *Store) update(ctx context.Context, id ID, fresh func() *stored, change 
 			if err := value.encodeInto(r); err != nil || string(r.Value) == before {
 				return err
 			}
-			if value.Changed = now(); value.Group == "" && value.Forward == "" {
+			value.Changed = now()
+			if value.Group == "" && value.Forward == "" {
 				r.Expires = value.Changed.Add(Retention)
 			}
 			return nil
@@ -222,7 +224,7 @@ func (s *Store) Restart(ctx context.Context, id ID, group string) error {
 	if _, err := s.load(ctx, id); !IsLost(err) {
 		return err
 	}
-	if err := s.records.Delete(ctx, keyOf(id)); err != nil {
+	if err := s.records.Delete(ctx, RecordKey(id)); err != nil {
 		return err
 	}
 	fresh := func() *stored { return &stored{Record: Record{ID: id, Group: group, Created: now()}} }
@@ -242,7 +244,7 @@ func (s *Store) Reissue(ctx context.Context, id ID) (Code, error) {
 	if err != nil {
 		return "", err
 	}
-	err = s.records.Update(ctx, keyOf(code.hash()), func(r *records.Record) error {
+	err = s.records.Update(ctx, RecordKey(code.hash()), func(r *records.Record) error {
 		r.Group = value.Group
 		return (&stored{Forward: value.ID}).encodeInto(r)
 	})
@@ -318,14 +320,14 @@ func union(ids []ID, more ...ID) []ID {
 func (s *Store) Delete(ctx context.Context, id ID) error {
 	value, err := s.load(ctx, id)
 	if errors.Is(err, ErrUnknown) || errors.Is(err, records.ErrDamaged) {
-		return s.records.Delete(ctx, keyOf(id))
+		return s.records.Delete(ctx, RecordKey(id))
 	}
 	if err != nil {
 		return err
 	}
 	// The record goes last, so that an interrupted deletion can be repeated with its ID.
 	for _, one := range append(slices.DeleteFunc(value.Aliases, func(a ID) bool { return a == value.ID }), value.ID) {
-		if err := s.records.Delete(ctx, keyOf(one)); err != nil {
+		if err := s.records.Delete(ctx, RecordKey(one)); err != nil {
 			return err
 		}
 	}

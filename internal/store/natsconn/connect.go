@@ -154,7 +154,8 @@ func fixFor(err error) string {
 func CheckURLs(servers string) error {
 	for server := range strings.SplitSeq(servers, ",") {
 		u, err := url.Parse(strings.TrimSpace(server))
-		if err != nil || u.Host == "" || u.Scheme != "nats" && u.Scheme != "tls" || strings.Trim(u.Path, "/") != "" || strings.ContainsAny(server, "?#") {
+		isNATS := err == nil && u.Host != "" && (u.Scheme == "nats" || u.Scheme == "tls")
+		if !isNATS || strings.Trim(u.Path, "/") != "" || strings.ContainsAny(server, "?#") {
 			return errors.New("expected comma-separated NATS server URLs such as nats://n1:4222,nats://n2:4222,nats://n3:4222; " +
 				"use tls:// to require encryption, and percent-encode special characters in a password or token")
 		}

@@ -85,7 +85,8 @@ func (s *stream) put(ctx context.Context, key string, data []byte, revision uint
 	err := natsconn.Retry(ctx, s.js, func(ctx context.Context) error {
 		attempts++
 		_, err := s.js.Publish(ctx, subjectPrefix+key, data, jetstream.WithExpectLastSequencePerSubject(revision))
-		if conflict = natsconn.Conflict(err); conflict {
+		conflict = natsconn.Conflict(err)
+		if conflict {
 			return nil
 		}
 		return err

@@ -52,7 +52,8 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	slices.Sort(forwardKeys)
 	for _, key := range forwardKeys { // one at a time, because several can lead to the same record
 		id, _ := learner.IDOf(key)
-		if c.countRecord(ctx, counts, key, learners.CopyForward(ctx, id)); ctx.Err() != nil {
+		c.countRecord(ctx, counts, key, learners.CopyForward(ctx, id))
+		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 	}

@@ -214,7 +214,8 @@ func inParallel[T any](ctx context.Context, items []T, do func(T)) error {
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, workers)
 	for _, item := range items {
-		if slots <- struct{}{}; ctx.Err() != nil {
+		slots <- struct{}{}
+		if ctx.Err() != nil {
 			break
 		}
 		wg.Go(func() {

@@ -152,14 +152,20 @@ func recordFailure(_ http.ResponseWriter, r *http.Request, err error) {
 func (state *forwardState) canRetry(r *http.Request) bool {
 	var opErr *net.OpError
 	unsent := errors.As(state.err, &opErr) && opErr.Op == "dial"
-	return unsent && (state.body == nil || !state.body.read) || r.Method == http.MethodGet || r.Method == http.MethodHead
+	bodyUnread := state.body == nil || !state.body.read
+	onlyReads := r.Method == http.MethodGet || r.Method == http.MethodHead
+	return unsent && bodyUnread || onlyReads
 }
 
 // Retry forwards a request that failed with err, if err shows that another replica can serve it. It reports whether
 // that replica responded.
 func (f *Forwarder) Retry(w http.ResponseWriter, r *http.Request, err error) bool {
 	state, ok := r.Context().Value(stateKey{}).(*forwardState)
-	if !ok || state.hops >= maxHops || state.body != nil && state.body.read && !gate.HasWholeBody(r) {
+	if !ok || state.hops >= maxHops {
+		return false
+	}
+	bodyLost := state.body != nil && state.body.read && !gate.HasWholeBody(r)
+	if bodyLost {
 		return false
 	}
 	replica := f.replicaFor(err)
@@ -219,7 +225,9 @@ func receive(public, internal http.Handler) http.HandlerFunc {
 		r = r.WithContext(context.WithValue(r.Context(), stateKey{}, state))
 		r.RemoteAddr = r.Header.Get(peerHeader)
 		if major, minor, ok := http.ParseHTTPVersion(r.Header.Get(httpHeader)); ok {
-			r.Proto, r.ProtoMajor, r.ProtoMinor = r.Header.Get(httpHeader), major, minor
+			r.Proto = r.Header.Get(httpHeader)
+			r.ProtoMajor = major
+			r.ProtoMinor = minor
 		}
 		for _, name := range []string{peerHeader, hopsHeader, httpHeader, declinedHeader} {
 			r.Header.Del(name)

@@ -110,7 +110,8 @@ func (l *lane) serve(w http.ResponseWriter, r *http.Request, in *upload) error {
 func run(h http.Handler, w http.ResponseWriter, r *http.Request) (aborted bool) {
 	defer func() {
 		fault := recover()
-		if aborted = fault == http.ErrAbortHandler; fault != nil && !aborted {
+		aborted = fault == http.ErrAbortHandler
+		if fault != nil && !aborted {
 			panic(fault)
 		}
 	}()
@@ -143,7 +144,9 @@ func (u *upload) replaceBody(r *http.Request) error {
 	}
 	sum := crc32.NewIEEE()
 	_, u.err = io.CopyBuffer(io.MultiWriter(&u.spool, sum), io.LimitReader(r.Body, maxReadAhead), make([]byte, 4<<10))
-	u.checksum, u.rest, r.Body = sum.Sum32(), r.Body, u
+	u.checksum = sum.Sum32()
+	u.rest = r.Body
+	r.Body = u
 	if errors.Is(u.err, errCrowded) {
 		return u.err
 	}

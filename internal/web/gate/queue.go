@@ -222,7 +222,8 @@ func (t *ticket) finish() {
 	t.leave()
 	link := t.groups[sameLink]
 	if !t.since.IsZero() {
-		if link.finished++; link.finished == 1 || t.used < link.fastest {
+		link.finished++
+		if link.finished == 1 || t.used < link.fastest {
 			link.fastest = t.used
 		}
 	}
@@ -238,7 +239,8 @@ func (t *ticket) finish() {
 
 func (t *ticket) forget() {
 	for _, g := range t.groups {
-		if g.tickets--; g.tickets == 0 {
+		g.tickets--
+		if g.tickets == 0 {
 			delete(t.queue.groups, g.trait)
 		}
 	}

@@ -27,7 +27,8 @@ func newChunkStore(limit int64) *chunkStore {
 
 // release needs mu.
 func (s *chunkStore) release(c *chunk) {
-	if c.users--; c.users == 0 {
+	c.users--
+	if c.users == 0 {
 		delete(s.chunks, c.data)
 		s.quota.Return(chunkBytes)
 	}
@@ -50,7 +51,9 @@ func (s *spool) Write(p []byte) (n int, _ error) {
 			return n, errCrowded
 		}
 		part := p[n:min(len(p), n+chunkBytes-len(s.tail))]
-		s.tail, s.size, n = append(s.tail, part...), s.size+len(part), n+len(part)
+		s.tail = append(s.tail, part...)
+		s.size += len(part)
+		n += len(part)
 	}
 	return n, nil
 }
@@ -79,7 +82,8 @@ func (s *spool) Read(p []byte) (n int, _ error) {
 	switch {
 	case len(s.chunks) > 0:
 		n = copy(p, s.chunks[0].data[s.offset:])
-		if s.offset += n; s.offset == chunkBytes {
+		s.offset += n
+		if s.offset == chunkBytes {
 			s.store.release(s.chunks[0])
 			s.chunks[0] = nil
 			s.chunks, s.offset = s.chunks[1:], 0

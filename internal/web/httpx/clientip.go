@@ -21,7 +21,8 @@ func (p Proxies) Client(r *http.Request) netip.Addr {
 		if !p.trusts(client) {
 			break
 		}
-		if hop = strings.TrimSpace(hop); hop == "" {
+		hop = strings.TrimSpace(hop)
+		if hop == "" {
 			continue
 		}
 		address, ok := parseHop(hop)

@@ -37,7 +37,8 @@ func HideTeacherKey(site *httpx.Site, isOwnOrigin func(*http.Request) bool, onEr
 			key, rest := match[1], match[2]
 			isNamed := !session.ValidID(key)
 			if isNamed {
-				if key = httpx.TeacherKey(r, key); key == "" {
+				key = httpx.TeacherKey(r, key)
+				if key == "" {
 					onError(w, r, &problem.Problem{Status: http.StatusNotFound, Code: problem.CodeNotTeacher})
 					return
 				}
@@ -68,7 +69,8 @@ func HideTeacherKey(site *httpx.Site, isOwnOrigin func(*http.Request) bool, onEr
 func redirectToName(site *httpx.Site, w http.ResponseWriter, r *http.Request, key, rest string) bool {
 	query, isProbe := strings.CutSuffix(r.URL.RawQuery, cookieProbe)
 	path := httpx.TeacherPath(key) + rest
-	switch query = strings.TrimSuffix(query, "&"); {
+	query = strings.TrimSuffix(query, "&")
+	switch {
 	case httpx.TeacherKey(r, session.NameByID(key)) != "":
 	case isProbe:
 		return false

@@ -163,7 +163,8 @@ func (c *calls) leave(name string, u *used) {
 
 func (c *calls) forget(name string, u *used) {
 	c.mu.Lock()
-	if u.calls--; u.calls == 0 && u.owner == nil {
+	u.calls--
+	if u.calls == 0 && u.owner == nil {
 		delete(c.used, name)
 	}
 	c.mu.Unlock()

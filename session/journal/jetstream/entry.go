@@ -43,7 +43,9 @@ const stateHeader = "Playground"
 // next returns a message of an owner that follows e and changes nothing.
 func (e *entry) next(owner journal.Token) entry {
 	n := entry{state: e.state}
-	n.Format, n.Owner, n.Write = format, owner, rand.Uint64()
+	n.Format = format
+	n.Owner = owner
+	n.Write = rand.Uint64()
 	if n.First == 0 {
 		n.First = e.seq
 	}

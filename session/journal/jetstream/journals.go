@@ -138,7 +138,9 @@ func (j *Journals) Append(ctx context.Context, name string, token journal.Token,
 			return j.prove(ctx, name, o)
 		}
 		e := o.last.next(token)
-		e.Reached, e.Changed, e.text = reached, nil, join(records...)
+		e.Reached = reached
+		e.Changed = nil
+		e.text = join(records...)
 		e.Size += int64(len(e.text) - len(records))
 		if e.Size > journal.MaxJournal {
 			return fmt.Errorf("%w: the journal would grow to %d bytes, but the limit is %d", journal.ErrTooLarge, e.Size, journal.MaxJournal)

@@ -116,7 +116,8 @@ func consume(ctx context.Context, consumer jetstream.Consumer, do func(subject s
 		if about.Sequence.Consumer != n {
 			return 0, errBusy
 		}
-		if latest, left = about.Sequence.Stream, about.NumPending; m.Subject() != listSubject {
+		latest, left = about.Sequence.Stream, about.NumPending
+		if m.Subject() != listSubject {
 			do(m.Subject(), &message{seq: latest, time: about.Timestamp, header: nats.Header(m.Headers())})
 		}
 	}

@@ -145,7 +145,8 @@ func textOf(name string, messages []*message) (text []byte, err error) {
 			}
 			n--
 		}
-		if reached += journal.Position(n); reached != e.Reached {
+		reached += journal.Position(n)
+		if reached != e.Reached {
 			return nil, damage("found %d records up to this point, but expected %d", reached, e.Reached)
 		}
 		text, lines = append(text, e.text...), lines+bytes.Count(e.text, lineBreak)

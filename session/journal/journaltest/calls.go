@@ -11,7 +11,10 @@ import (
 )
 
 func (s *suite) slices() {
-	header, record, mark, keyframe := []byte(`"h"`), []byte(`"r"`), []byte(`"m"`), []byte(`"k"`)
+	header := []byte(`"h"`)
+	record := []byte(`"r"`)
+	mark := []byte(`"m"`)
+	keyframe := []byte(`"k"`)
 	token, err := s.Create(s.ctx, "a", header)
 	s.no(err)
 	_, err = s.Append(s.ctx, "a", token, 0, record)
@@ -23,7 +26,10 @@ func (s *suite) slices() {
 			copy(b, "xxx")
 		}
 		c := s.contents("a")
-		header, record, mark, keyframe = c.Header, c.Records[0], c.Mark.Data, c.Keyframe.Data
+		header = c.Header
+		record = c.Records[0]
+		mark = c.Mark.Data
+		keyframe = c.Keyframe.Data
 		if got := bytes.Join([][]byte{header, record, mark, keyframe}, nil); string(got) != `"h""r""m""k"` {
 			s.Errorf("it holds %s", got)
 		}

@@ -23,7 +23,9 @@ func (s *suite) everything(name string, token journal.Token) map[string]error {
 	_, read := s.Read(s.ctx, name)
 	errs := s.byOwner(name, token)
 	_, created := s.Create(s.ctx, name, []byte(`{}`))
-	errs["Create"], errs["Claim"], errs["Read"] = created, claimed, read
+	errs["Create"] = created
+	errs["Claim"] = claimed
+	errs["Read"] = read
 	return errs
 }
 
