@@ -16,7 +16,10 @@ import (
 // addLTI builds the handler group for course platforms. It needs the assignments' group.
 func (s *Server) addLTI() error {
 	h := s.handlers
-	group := &ltiweb.Handlers{Site: h.site, Log: s.log, Assignments: s.assignments, Choose: h.assignments.Choose, AsProblem: assignments.AsProblem}
+	group := &ltiweb.Handlers{
+		Site: h.site, Log: s.log, Assignments: s.assignments,
+		Choose: h.assignments.Choose, AsProblem: assignments.AsProblem,
+	}
 	h.mountLTI = group.Mount
 	h.assignments.PlatformPanel = group.Panel
 	h.assignments.NewClass = group.NewClass
@@ -34,7 +37,8 @@ func (s *Server) addLTI() error {
 	group.Tool = lti.New(entries, s.records, s.assignments, h.course)
 	group.Sender = lti.NewSender(group.Tool, s.log)
 	h.assignments.Confirmed = group.Sender.ConfirmChange
-	s.sendGrades, h.pages.Platforms = group.Sender.Start, true
+	s.sendGrades = group.Sender.Start
+	h.pages.Platforms = true
 	s.countGrades = func() map[string]uint64 {
 		b := group.Sender.Backlog()
 		return map[string]uint64{"held": uint64(b.Held), "typed": uint64(b.Typed), "undelivered": uint64(b.Undelivered)}

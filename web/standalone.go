@@ -15,7 +15,8 @@ func NewStandalone(manager *session.Manager, options Options, log *slog.Logger) 
 	options = options.withDefaults(manager)
 	h := newCoreHandlers(manager, wsconn.NewHub(session.MaxCommandBytes, log), options, log)
 	h.links.CanShareView = func(*http.Request, *session.Session) bool { return false }
-	h.links.InlineOnly, h.stories.Save = true, nil
+	h.links.InlineOnly = true
+	h.stories.Save = nil
 	mux, r, err := h.newRouter(options, log)
 	if err != nil {
 		return nil, err

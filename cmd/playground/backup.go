@@ -57,7 +57,7 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 			heading = "playground: warning: the server carries on without this damaged data:"
 		}
 		printDamage(stderr, heading, damage)
-		fmt.Fprintln(stderr, "To repair it, run `playground data restore` with a backup from before the damage.\n"+giveUp(o))
+		fmt.Fprintln(stderr, "To repair it, run `playground data restore` with a backup from before the damage.\n"+lastResortAdvice(o))
 	} else if errors.Is(err, transfer.ErrEmpty) {
 		err = fmt.Errorf("%w, so the backup would be empty; use the same -data or -cluster as the server", err)
 	}
@@ -146,8 +146,8 @@ func printDamage(w io.Writer, heading string, all []transfer.Damage) {
 	}
 }
 
-// giveUp says how to get complete backups again after damage that no backup can repair.
-func giveUp(o dataOptions) string {
+// lastResortAdvice says how to get complete backups again after damage that no backup can repair.
+func lastResortAdvice(o dataOptions) string {
 	if o.cluster != "" {
 		return "If no backup has it, purge it from NATS, as docs/operating/scaling.md describes."
 	}

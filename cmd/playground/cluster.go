@@ -22,10 +22,16 @@ import (
 	"raftplayground/web/moment"
 )
 
-// clusterOptions say how several replicas of the server share what they serve.
+// clusterOptions configure the storage that replicas share.
 func clusterOptions() []option {
 	return []option{
-		{"cluster", "", "comma-separated URLs of the NATS servers in which replicas share assignments, grades, saved progress, clusters, classes and links, such as nats://n1:4222,nats://n2:4222,nats://n3:4222; replaces -data", setCluster},
+		{
+			name: "cluster",
+			help: "comma-separated URLs of the NATS servers in which replicas share assignments, grades, saved " +
+				"progress, clusters, classes and links, such as nats://n1:4222,nats://n2:4222,nats://n3:4222; " +
+				"replaces -data",
+			set: setCluster,
+		},
 	}
 }
 
@@ -52,27 +58,33 @@ func hideCredentials(message string) string {
 	return quotedCredentials.ReplaceAllString(message, `"xxxxx@`)
 }
 
-// errDataAndCluster refuses two places for the same clusters.
-var errDataAndCluster = errors.New("-cluster stores data in NATS JetStream and -data stores it in a directory: leave one of them out (or its variable, PLAYGROUND_CLUSTER or PLAYGROUND_DATA)\n" +
+// errDataAndCluster means that two kinds of storage were configured.
+var errDataAndCluster = errors.New("-cluster stores data in NATS JetStream and -data stores it in a directory: " +
+	"leave one of them out (or its variable, PLAYGROUND_CLUSTER or PLAYGROUND_DATA)\n" +
 	"To keep the directory's assignments, grades and other data, first copy them with `playground data import -data DIR -cluster URLS`")
 
 // joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. leave is
 // called after the server has stopped.
-func joinCluster(ctx context.Context, c *config, listener net.Listener, manager *session.Manager, log *slog.Logger) (measured *journal.Measured, leave func(), err error) {
+func joinCluster(
+	ctx context.Context, c *config, listener net.Listener, manager *session.Manager, log *slog.Logger,
+) (measured *journal.Measured, leave func(), err error) {
 	log.Info("answering 503 until NATS is ready", "address", listener.Addr().String())
 	if listener, ok := listener.(*net.TCPListener); ok {
-		defer web.ServeStarting(listener, c.web.BasePath, log)()
+		stopAnswering := web.ServeStarting(listener, c.web.BasePath, log)
+		defer stopAnswering()
 	}
 	replica, err := jetstream.Join(ctx, c.cluster, int(sim.EngineVersion), log)
 	if err != nil {
 		return nil, nil, err
 	}
 	manager.Share(replica.Directory)
-	kept, err := journals.Open(ctx, replica.JetStream, log)
+	stream, err := journals.Open(ctx, replica.JetStream, log)
 	if err == nil {
-		measured = &journal.Measured{Journal: kept}
-		for err = manager.KeepIn(measured); errors.Is(err, storeerr.ErrUnavailable) && ctx.Err() == nil; err = manager.KeepIn(measured) {
+		measured = &journal.Measured{Journal: stream}
+		err = manager.KeepIn(measured)
+		for errors.Is(err, storeerr.ErrUnavailable) && ctx.Err() == nil {
 			natsconn.LogWaiting(replica.JetStream, log, err) // each attempt takes seconds
+			err = manager.KeepIn(measured)
 		}
 	}
 	if err == nil {
@@ -88,9 +100,9 @@ func joinCluster(ctx context.Context, c *config, listener net.Listener, manager 
 		replica.Close()
 		return nil, nil, fmt.Errorf("-cluster: %w", err)
 	}
-	c.web.Replicas = &web.Replicas{Directory: replica.Directory, Tunnel: replica.Tunnel, Group: kept.Group, Connected: replica.Connected}
+	c.web.Replicas = &web.Replicas{Directory: replica.Directory, Tunnel: replica.Tunnel, Group: stream.Group, Connected: replica.Connected}
 	return measured, func() {
-		closeSoon(func() { _ = kept.Close() })
+		closeWithTimeout(func() { _ = stream.Close() })
 		replica.Close()
 	}, nil
 }

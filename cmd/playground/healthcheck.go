@@ -20,8 +20,7 @@ Options:
 The other options of "playground serve" are accepted, so you can give both commands the same ones.
 `
 
-// healthcheck asks the server that the same options would start, for containers whose image has no
-// other program to ask with.
+// healthcheck probes the server that the same options would start. The container image has no curl to do that.
 func healthcheck(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
 	c, err := parseOptions("healthcheck", args, env, stderr)
 	if err != nil {

@@ -10,28 +10,123 @@ import (
 	"raftplayground/session"
 )
 
-// limitOptions say what visitors may take, and what is kept of it.
+// limitOptions limit the resources that visitors use, and configure storage.
 func limitOptions() []option {
-	limits, classes := session.LimitsFor(availableMemory(), runtime.GOMAXPROCS(0)), classroom.DefaultLimits()
+	limits := session.LimitsFor(availableMemory(), runtime.GOMAXPROCS(0))
+	classes := classroom.DefaultLimits()
 	return []option{
-		{"max-sessions", strconv.Itoa(limits.Sessions), "maximum number of active clusters; the default depends on memory and CPUs. At the limit, a cluster without viewers is suspended to make room, and stored clusters can exceed it by a quarter", setLimit(func(c *config) *int { return &c.limits.Sessions })},
-		{"max-sessions-per-address", strconv.Itoa(limits.SessionsPerAddress), "maximum number of active clusters per client IP address; a cluster counts against the address that created or resumed it", setLimit(func(c *config) *int { return &c.limits.SessionsPerAddress })},
-		{"max-viewers", strconv.Itoa(limits.Viewers), "maximum number of concurrent viewers", setLimit(func(c *config) *int { return &c.limits.Viewers })},
-		{"max-viewers-per-session", strconv.Itoa(limits.ViewersPerSession), "maximum number of concurrent viewers per cluster", setLimit(func(c *config) *int { return &c.limits.ViewersPerSession })},
-		{"max-replays", strconv.Itoa(limits.Replays), "maximum number of long histories that are replayed concurrently", setLimit(func(c *config) *int { return &c.limits.Replays })},
-		{"max-actions", strconv.Itoa(limits.Actions), "maximum number of state-changing commands in a cluster's lifetime", setLimit(func(c *config) *int { return &c.limits.Actions })},
-		{"max-log-entries", strconv.Itoa(limits.LogEntries), "maximum number of entries in a server's log", setLimit(func(c *config) *int { return &c.limits.LogEntries })},
-		{"max-branches", strconv.Itoa(limits.Branches), "maximum number of branches per cluster", setLimit(func(c *config) *int { return &c.limits.Branches })},
-		{"max-past-bytes", strconv.Itoa(limits.PastBytes), "memory limit for a cluster and its history; above it, checkpoints are thinned out and then the oldest history is dropped", setLimit(func(c *config) *int { return &c.limits.PastBytes })},
-		{"max-scenario-events", strconv.Itoa(limits.ScenarioEvents), "maximum number of events in a scenario that a visitor opens", setLimit(func(c *config) *int { return &c.limits.ScenarioEvents })},
-		{"max-classes", strconv.Itoa(classes.Classes), "maximum number of concurrent classes", setLimit(func(c *config) *int { return &c.web.Classes.Classes })},
-		{"class-followers", strconv.Itoa(classes.Followers), "maximum number of students per class", setLimit(func(c *config) *int { return &c.web.Classes.Followers })},
-		{"commands-per-second", strconv.Itoa(limits.CommandsPerSecond), "maximum number of commands per second per cluster", setLimit(func(c *config) *int { return &c.limits.CommandsPerSecond })},
-		{"idle-expiry", limits.IdleExpiry.String(), "suspend a cluster after this long without viewers or requests; it resumes on the next visit", setIdleExpiry},
-		{"data", "", "directory for storing assignments, grades, saved progress, clusters, links and classes across restarts; if unset, they stay in memory, where each has a share of the available memory", func(c *config, v string) error { c.data = v; return nil }},
-		{"max-kept", strconv.Itoa(limits.Journals), "maximum number of stored clusters, including suspended ones; the least recently used are deleted first", setLimit(func(c *config) *int { return &c.limits.Journals })},
-		{"keep", limits.KeepJournals.String(), "delete a stored cluster after it has been unused for this long; server downtime does not count", setKeep},
+		{
+			name:  "max-sessions",
+			value: strconv.Itoa(limits.Sessions),
+			help: "maximum number of active clusters; the default depends on memory and CPUs. At the limit, a cluster " +
+				"without viewers is suspended to make room, and stored clusters can exceed it by a quarter",
+			set: setLimit(func(c *config) *int { return &c.limits.Sessions }),
+		},
+		{
+			name:  "max-sessions-per-address",
+			value: strconv.Itoa(limits.SessionsPerAddress),
+			help: "maximum number of active clusters per client IP address; a cluster counts against the address that " +
+				"created or resumed it",
+			set: setLimit(func(c *config) *int { return &c.limits.SessionsPerAddress }),
+		},
+		{
+			name:  "max-viewers",
+			value: strconv.Itoa(limits.Viewers),
+			help:  "maximum number of concurrent viewers",
+			set:   setLimit(func(c *config) *int { return &c.limits.Viewers }),
+		},
+		{
+			name:  "max-viewers-per-session",
+			value: strconv.Itoa(limits.ViewersPerSession),
+			help:  "maximum number of concurrent viewers per cluster",
+			set:   setLimit(func(c *config) *int { return &c.limits.ViewersPerSession }),
+		},
+		{
+			name:  "max-replays",
+			value: strconv.Itoa(limits.Replays),
+			help:  "maximum number of long histories that are replayed concurrently",
+			set:   setLimit(func(c *config) *int { return &c.limits.Replays }),
+		},
+		{
+			name:  "max-actions",
+			value: strconv.Itoa(limits.Actions),
+			help:  "maximum number of state-changing commands in a cluster's lifetime",
+			set:   setLimit(func(c *config) *int { return &c.limits.Actions }),
+		},
+		{
+			name:  "max-log-entries",
+			value: strconv.Itoa(limits.LogEntries),
+			help:  "maximum number of entries in a server's log",
+			set:   setLimit(func(c *config) *int { return &c.limits.LogEntries }),
+		},
+		{
+			name:  "max-branches",
+			value: strconv.Itoa(limits.Branches),
+			help:  "maximum number of branches per cluster",
+			set:   setLimit(func(c *config) *int { return &c.limits.Branches }),
+		},
+		{
+			name:  "max-past-bytes",
+			value: strconv.Itoa(limits.PastBytes),
+			help: "memory limit for a cluster and its history; above it, checkpoints are thinned out and then the " +
+				"oldest history is dropped",
+			set: setLimit(func(c *config) *int { return &c.limits.PastBytes }),
+		},
+		{
+			name:  "max-scenario-events",
+			value: strconv.Itoa(limits.ScenarioEvents),
+			help:  "maximum number of events in a scenario that a visitor opens",
+			set:   setLimit(func(c *config) *int { return &c.limits.ScenarioEvents }),
+		},
+		{
+			name:  "max-classes",
+			value: strconv.Itoa(classes.Classes),
+			help:  "maximum number of concurrent classes",
+			set:   setLimit(func(c *config) *int { return &c.web.Classes.Classes }),
+		},
+		{
+			name:  "class-followers",
+			value: strconv.Itoa(classes.Followers),
+			help:  "maximum number of students per class",
+			set:   setLimit(func(c *config) *int { return &c.web.Classes.Followers }),
+		},
+		{
+			name:  "commands-per-second",
+			value: strconv.Itoa(limits.CommandsPerSecond),
+			help:  "maximum number of commands per second per cluster",
+			set:   setLimit(func(c *config) *int { return &c.limits.CommandsPerSecond }),
+		},
+		{
+			name:  "idle-expiry",
+			value: limits.IdleExpiry.String(),
+			help:  "suspend a cluster after this long without viewers or requests; it resumes on the next visit",
+			set:   setIdleExpiry,
+		},
+		{
+			name: "data",
+			help: "directory for storing assignments, grades, saved progress, clusters, links and classes across " +
+				"restarts; if unset, they stay in memory, where each has a share of the available memory",
+			set: setData,
+		},
+		{
+			name:  "max-kept",
+			value: strconv.Itoa(limits.Journals),
+			help: "maximum number of stored clusters, including suspended ones; the least recently used are deleted " +
+				"first",
+			set: setLimit(func(c *config) *int { return &c.limits.Journals }),
+		},
+		{
+			name:  "keep",
+			value: limits.KeepJournals.String(),
+			help:  "delete a stored cluster after it has been unused for this long; server downtime does not count",
+			set:   setKeep,
+		},
 	}
+}
+
+func setData(c *config, value string) error {
+	c.data = value
+	return nil
 }
 
 func setIdleExpiry(c *config, value string) error {

@@ -17,7 +17,7 @@ func newLogger(c config, stderr io.Writer) *slog.Logger {
 	return slog.New(slog.NewTextHandler(stderr, options))
 }
 
-// withoutClients leaves the addresses of clients out of the log: where they are named as such, and in the words of net and net/http, as in
+// withoutClients removes the "client" attribute, and hides client addresses in the messages of net and net/http, such as
 // "write tcp 192.0.2.1:80->192.0.2.7:4711: broken pipe" and "http: panic serving 192.0.2.7:4711: ...".
 func withoutClients(_ []string, a slog.Attr) slog.Attr {
 	if a.Key == "client" {

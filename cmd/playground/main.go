@@ -23,10 +23,10 @@ const (
 	exitViolation = 3 // a safety property was violated
 )
 
-// environment gives the value of an environment variable, "" if it is not set.
+// environment returns the value of an environment variable, or "" if it is not set.
 type environment func(name string) string
 
-// command is a subcommand: it carries out what its arguments say and gives the exit code.
+// command is a subcommand. Its run function returns the exit code.
 type command struct {
 	name string
 	help string
@@ -35,7 +35,7 @@ type command struct {
 	subcommands []string
 }
 
-// commands in the order of the help. The first is what runs when none is named.
+// commands lists the subcommands in the order of the help. The first is the default.
 func commands() []command {
 	return []command{
 		{"serve", "start the web server (the default command)", serve, nil},
@@ -76,7 +76,7 @@ func run(ctx context.Context, args []string, env environment, stdout, stderr io.
 	return c.run(ctx, args[1:], env, stdout, stderr)
 }
 
-// runSubcommand carries out a command that only chooses among subcommands.
+// runSubcommand runs a command that only chooses among subcommands.
 func runSubcommand(ctx context.Context, flags *flagSet, all []command, args []string, env environment, stdout, stderr io.Writer) int {
 	flags.hasCommands = true
 	words, err := flags.parse(args, beforeRest)

@@ -13,8 +13,8 @@ import (
 	"raftplayground/internal/budget"
 )
 
-// availableMemory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the memory of the
-// machine. It is 0 where that is not known. It is read once, before keepWithinMemory changes the limit.
+// availableMemory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the
+// machine's memory, or 0 if none is known. It is read once, before keepWithinMemory changes the limit.
 var availableMemory = sync.OnceValue(func() int64 {
 	least := memoryIn(os.DirFS("/"))
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 && (least == 0 || limit < least) {
@@ -30,14 +30,14 @@ func keepWithinMemory(memory int64) {
 	}
 }
 
-// memoryIn reads the limits from Linux's files; 0 if there are none.
+// memoryIn returns the lowest limit in Linux's files, or 0 if there is none.
 func memoryIn(root fs.FS) (least int64) {
-	take := func(bytes int64) {
+	lowerTo := func(bytes int64) {
 		if bytes > 0 && (least == 0 || bytes < least) {
 			least = bytes
 		}
 	}
-	take(numberAfter("MemTotal:", readOrEmpty(root, "proc/meminfo")) << 10)
+	lowerTo(numberAfter("MemTotal:", readOrEmpty(root, "proc/meminfo")) << 10)
 	for line := range strings.Lines(readOrEmpty(root, "proc/self/cgroup")) {
 		parts := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(parts) < 3 {
@@ -57,9 +57,9 @@ func memoryIn(root fs.FS) (least int64) {
 		// the hidden groups, such as an ECS task's, in memory.stat.
 		for group := path.Join("/", parts[2]); ; group = path.Dir(group) {
 			for _, file := range files {
-				take(parseMemoryLimit(readOrEmpty(root, path.Join(top, group, file))))
+				lowerTo(parseMemoryLimit(readOrEmpty(root, path.Join(top, group, file))))
 			}
-			take(numberAfter("hierarchical_memory_limit", readOrEmpty(root, path.Join(top, group, "memory.stat"))))
+			lowerTo(numberAfter("hierarchical_memory_limit", readOrEmpty(root, path.Join(top, group, "memory.stat"))))
 			if group == "/" {
 				break
 			}
@@ -94,7 +94,7 @@ func readOrEmpty(root fs.FS, name string) string {
 	return string(text)
 }
 
-// parseMemoryLimit reads a number; 0 for "max", and for what is too large to be a limit.
+// parseMemoryLimit parses a number. It returns 0 for "max", and for a number that is too large to be a limit.
 func parseMemoryLimit(text string) int64 {
 	n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
 	if err != nil || n > 1<<50 {

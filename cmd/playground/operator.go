@@ -12,12 +12,27 @@ import (
 	"raftplayground/web"
 )
 
-// operatorOptions say what operators see.
+// operatorOptions configure metrics, footer links and logging.
 func operatorOptions() []option {
 	return []option{
-		{"ops-addr", "", "address for Prometheus metrics (/metrics) and profiles (/debug/pprof/); a bare port listens on localhost only; disabled if unset", setOps},
-		{"link", "", `add a link to the footer of every page, such as "Contact=https://example.org/contact"; repeat the flag for more links, or put one per line in the variable`, setLink},
-		{"log-clients", "no", "include client IP addresses in the log: yes or no", setLogClients},
+		{
+			name: "ops-addr",
+			help: "address for Prometheus metrics (/metrics) and profiles (/debug/pprof/); a bare port listens on " +
+				"localhost only; disabled if unset",
+			set: setOps,
+		},
+		{
+			name: "link",
+			help: `add a link to the footer of every page, such as "Contact=https://example.org/contact"; repeat the ` +
+				`flag for more links, or put one per line in the variable`,
+			set: setLink,
+		},
+		{
+			name:  "log-clients",
+			value: "no",
+			help:  "include client IP addresses in the log: yes or no",
+			set:   setLogClients,
+		},
 	}
 }
 
@@ -30,7 +45,7 @@ func setOps(c *config, value string) (err error) {
 	return err
 }
 
-// setLink adds links to those that are there. An empty value removes them.
+// setLink adds footer links. An empty value removes all of them.
 func setLink(c *config, value string) error {
 	if value == "" {
 		c.web.FooterLinks = nil
@@ -61,14 +76,14 @@ func setLogClients(c *config, value string) error {
 	return nil
 }
 
-// serveOps serves metrics and profiles if they are asked for, until the function that it gives is called. at says where, for the log.
-func serveOps(ctx context.Context, c config, sources ops.Sources, log *slog.Logger) (at slog.Attr, closeIt func(), err error) {
+// serveOps serves metrics and profiles until stop is called, if -ops-addr is set. It returns their URL for the log.
+func serveOps(ctx context.Context, c config, sources ops.Sources, log *slog.Logger) (url slog.Attr, stop func(), err error) {
 	if c.ops == "" {
-		return at, func() {}, nil
+		return url, func() {}, nil
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", c.ops)
 	if err != nil {
-		return at, nil, fmt.Errorf("metrics: %w", listen.Explain(err, "ops-addr", c.ops))
+		return url, nil, fmt.Errorf("metrics: %w", listen.Explain(err, "ops-addr", c.ops))
 	}
 	return slog.String("metrics", "http://"+listener.Addr().String()+"/metrics"), ops.Serve(listener, sources, log), nil
 }

@@ -17,7 +17,7 @@ import (
 	"raftplayground/web/wsconn"
 )
 
-// config is what the options of `serve` say.
+// config holds the parsed options of `serve`.
 type config struct {
 	addr      string
 	logLevel  slog.Level
@@ -25,18 +25,18 @@ type config struct {
 	limits    session.Limits
 	data      string // empty: memory only
 	cluster   string // NATS servers; empty: this is the only replica
-	lessons   string // empty: the built-in ones alone
+	lessons   string // empty: only the built-in ones
 	open      string // whether to open the browser: yes, no, or auto
 	web       web.Options
 	ops       string // address for metrics and profiles; empty: none
-	given     []any  // what was given and is in force, as attributes for the log
+	given     []any  // the options that the operator has set, as attributes for the log
 }
 
 // option is one setting. It can be given as a flag, or as the environment variable of the same name:
 // PLAYGROUND_ADDR is -addr. A flag wins.
 type option struct {
 	name  string
-	value string // by default
+	value string // the default
 	help  string
 	set   func(c *config, value string) error
 }
@@ -53,43 +53,107 @@ func (o option) attribute(value string) slog.Attr {
 	return slog.String(o.name, value)
 }
 
-// give notes a setting for the log, in place of what it was.
-func (c *config) give(setting slog.Attr) {
+// noteGiven records a setting for the log, and replaces any earlier value.
+func (c *config) noteGiven(setting slog.Attr) {
 	c.given = slices.DeleteFunc(c.given, func(was any) bool { return was.(slog.Attr).Key == setting.Key })
 	c.given = append(c.given, setting)
 }
 
-// options is the one table from which flags, environment and help are made.
+// options defines the flags, the environment variables and the help.
 func options() []option {
 	return slices.Concat(serverOptions(), operatorOptions(), limitOptions(), clusterOptions())
 }
 
 const defaultAddr = ":8080"
 
-const ltiHelp = `To register a platform, write "platforms: [{url: https://moodle.example.edu, invitation: SECRET}]" with 20 or more random letters and digits as SECRET, ` +
-	`and give its administrator the one-time link YOUR-URL/embed/lti/register/SECRET. To register by hand, see docs/guides/lti.md`
+const ltiHelp = `To register a platform, write "platforms: [{url: https://moodle.example.edu, invitation: SECRET}]" ` +
+	`with 20 or more random letters and digits as SECRET, ` +
+	`and give its administrator the one-time link YOUR-URL/embed/lti/register/SECRET. ` +
+	`To register by hand, see docs/guides/lti.md`
 
 var errLTIInMemory = errors.New("-lti needs -data or -cluster, because registrations, keys and grades must survive a restart")
 
 func serverOptions() []option {
 	return []option{
-		{"addr", defaultAddr, "address to listen on; port 0 picks a free port", setAddr},
-		{"url", "", "public URL to use in links and QR codes, such as https://raft.example.org; defaults to the host in each request", setURL},
-		{"base-path", "", "URL path prefix, such as /raft/ for https://example.edu/raft/; works whether or not your reverse proxy strips it", setBasePath},
-		{"open", "auto", "open a browser on startup: yes, no or auto; auto opens one when you double-click a release build", setOpen},
-		{"allowed-origins", "", "comma-separated list of other origins whose pages may use this server, such as https://course.example.org", setOrigins},
-		{"frame-ancestors", "*", "sites that may embed clusters (/embed), in Content-Security-Policy syntax: *, 'none', or a list such as https://course.example.org https://*.example.edu; the playground's own pages are always allowed", setAncestors},
-		{"trusted-proxies", "", "comma-separated IP addresses or CIDR ranges of your reverse proxies; X-Forwarded-For is ignored from anyone else", setProxies},
-		{"drain-delay", "0s", "how long to keep serving after SIGTERM while reporting not ready, so that load balancers can react; at most 8s", setDrainDelay},
-		{"lessons", "", "directory with one custom lesson, or one subdirectory per lesson; lessons are added to the built-in ones and reloaded when they change", func(c *config, v string) error { c.lessons = v; return nil }},
-		{"lti", "", "YAML file that lists the course platforms, such as Moodle or Canvas, that may launch assignments and receive grades (LTI 1.3); needs -data or -cluster; off if unset. " + ltiHelp, func(c *config, v string) error { c.web.LTIFile = v; return nil }},
-		{"log-level", "info", "minimum log level: debug, info, warn or error", setLogLevel},
-		{"log-format", "text", "log format: text or json", setLogFormat},
+		{
+			name:  "addr",
+			value: defaultAddr,
+			help:  "address to listen on; port 0 picks a free port",
+			set:   setAddr,
+		},
+		{
+			name: "url",
+			help: "public URL to use in links and QR codes, such as https://raft.example.org; defaults to the host in " +
+				"each request",
+			set: setURL,
+		},
+		{
+			name: "base-path",
+			help: "URL path prefix, such as /raft/ for https://example.edu/raft/; works whether or not your reverse " +
+				"proxy strips it",
+			set: setBasePath,
+		},
+		{
+			name:  "open",
+			value: "auto",
+			help:  "open a browser on startup: yes, no or auto; auto opens one when you double-click a release build",
+			set:   setOpen,
+		},
+		{
+			name: "allowed-origins",
+			help: "comma-separated list of other origins whose pages may use this server, such as " +
+				"https://course.example.org",
+			set: setOrigins,
+		},
+		{
+			name:  "frame-ancestors",
+			value: "*",
+			help: "sites that may embed clusters (/embed), in Content-Security-Policy syntax: *, 'none', or a list such " +
+				"as https://course.example.org https://*.example.edu; the playground's own pages are always allowed",
+			set: setAncestors,
+		},
+		{
+			name: "trusted-proxies",
+			help: "comma-separated IP addresses or CIDR ranges of your reverse proxies; X-Forwarded-For is ignored from " +
+				"anyone else",
+			set: setProxies,
+		},
+		{
+			name:  "drain-delay",
+			value: "0s",
+			help: "how long to keep serving after SIGTERM while reporting not ready, so that load balancers can react; " +
+				"at most 8s",
+			set: setDrainDelay,
+		},
+		{
+			name: "lessons",
+			help: "directory with one custom lesson, or one subdirectory per lesson; lessons are added to the built-in " +
+				"ones and reloaded when they change",
+			set: setLessons,
+		},
+		{
+			name: "lti",
+			help: "YAML file that lists the course platforms, such as Moodle or Canvas, that may launch assignments and " +
+				"receive grades (LTI 1.3); needs -data or -cluster; off if unset. " + ltiHelp,
+			set: setLTI,
+		},
+		{
+			name:  "log-level",
+			value: "info",
+			help:  "minimum log level: debug, info, warn or error",
+			set:   setLogLevel,
+		},
+		{
+			name:  "log-format",
+			value: "text",
+			help:  "log format: text or json",
+			set:   setLogFormat,
+		},
 	}
 }
 
-// parseOptions reads defaults, environment and arguments, in this order. What is wrong is reported to
-// stderr, with the name under which it was given.
+// parseOptions reads defaults, environment and arguments, in this order. It reports mistakes to
+// stderr, with the name of the flag or variable.
 func parseOptions(command string, args []string, env environment, stderr io.Writer) (config, error) {
 	var c config
 	all := options()
@@ -110,24 +174,9 @@ func parseOptions(command string, args []string, env environment, stderr io.Writ
 			if err := o.set(&c, value); err != nil {
 				badVariable = cmp.Or(badVariable, fmt.Errorf("%s: %w", o.env(), err))
 			}
-			c.give(o.attribute(value))
+			c.noteGiven(o.attribute(value))
 		}
-		first, inForce := true, ""
-		set := func(value string) error {
-			if o.name == "link" && !first && inForce != "" && value != "" { // which are collected
-				inForce += "\n" + value
-			} else {
-				inForce = value
-			}
-			if first { // so that flags replace what the environment has, also where several are collected
-				first = false
-				if err := o.set(&c, o.value); err != nil {
-					return err
-				}
-			}
-			c.give(o.attribute(inForce))
-			return o.set(&c, value)
-		}
+		set := c.flagSetter(o)
 		if slices.Contains(flags.optionalValue, o.name) {
 			flags.BoolFunc(o.name, o.help, set)
 			continue
@@ -148,6 +197,27 @@ func parseOptions(command string, args []string, env environment, stderr io.Writ
 		return c, flags.misuse("%w", errLTIInMemory)
 	}
 	return c, nil
+}
+
+// flagSetter returns the function that handles each use of an option's flag.
+func (c *config) flagSetter(o option) func(string) error {
+	first := true
+	logged := ""
+	return func(value string) error {
+		if o.name == "link" && logged != "" && value != "" { // only -link accumulates
+			logged += "\n" + value
+		} else {
+			logged = value
+		}
+		if first { // start from the default, so that flags replace the environment's links instead of adding to them
+			first = false
+			if err := o.set(c, o.value); err != nil {
+				return err
+			}
+		}
+		c.noteGiven(o.attribute(logged))
+		return o.set(c, value)
+	}
 }
 
 func printOptions(w io.Writer, all []option) {
@@ -222,6 +292,16 @@ func setDrainDelay(c *config, value string) error {
 		return badDuration(value, "between 0s and 8s")
 	}
 	c.web.DrainDelay = d
+	return nil
+}
+
+func setLessons(c *config, value string) error {
+	c.lessons = value
+	return nil
+}
+
+func setLTI(c *config, value string) error {
+	c.web.LTIFile = value
 	return nil
 }
 

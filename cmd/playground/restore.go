@@ -152,6 +152,6 @@ func warnOfDamage(ctx context.Context, o dataOptions, stderr io.Writer) {
 	}
 	if len(left) > 0 {
 		printDamage(stderr, "playground: the data directory still has damage that this backup can't repair:", left)
-		fmt.Fprintln(stderr, "Restore another backup too.\n"+giveUp(o))
+		fmt.Fprintln(stderr, "Restore another backup too.\n"+lastResortAdvice(o))
 	}
 }

@@ -36,15 +36,15 @@ import (
 
 // serve runs the server until ctx ends or the process is told to stop. A second signal ends it at once.
 func serve(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
-	clicked := desktop.DoubleClicked(release != "", len(args))
-	code := serveAs(ctx, clicked, args, env, stdout, stderr)
-	if clicked && code != exitOK {
+	doubleClicked := desktop.DoubleClicked(release != "", len(args))
+	code := serveAs(ctx, doubleClicked, args, env, stdout, stderr)
+	if doubleClicked && code != exitOK {
 		desktop.WaitForEnter(os.Stdin, stdout)
 	}
 	return code
 }
 
-func serveAs(ctx context.Context, clicked bool, args []string, env environment, stdout, stderr io.Writer) int {
+func serveAs(ctx context.Context, doubleClicked bool, args []string, env environment, stdout, stderr io.Writer) int {
 	c, err := parseOptions("serve", args, env, stderr)
 	if err != nil {
 		return parseFailed(err, stdout)
@@ -53,20 +53,20 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	defer stop()
 	context.AfterFunc(ctx, stop)
 
-	if clicked { // the addresses must stay on the screen
+	if doubleClicked { // the addresses must stay on the screen
 		c.logLevel = max(c.logLevel, slog.LevelWarn)
 	}
 	log := newLogger(c, stderr)
 	warnOfUnknown(os.Environ(), log)
-	opens := c.open == "yes" || c.open == "auto" && clicked
-	listener, running, err := listen.Open(ctx, c.addr, !clicked, opens)
+	opensBrowser := c.open == "yes" || c.open == "auto" && doubleClicked
+	listener, runningURL, err := listen.Open(ctx, c.addr, !doubleClicked, opensBrowser)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitFailed
 	}
-	if running != "" {
-		fmt.Fprintf(stdout, "Raft Playground: %s\nThe playground is already running, so this opens its page.\n", running)
-		<-desktop.OpenBrowser(running, stderr)
+	if runningURL != "" {
+		fmt.Fprintf(stdout, "Raft Playground: %s\nThe playground is already running, so this opens its page.\n", runningURL)
+		<-desktop.OpenBrowser(runningURL, stderr)
 		return exitOK
 	}
 	defer listener.Close()
@@ -85,24 +85,13 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		return exitUnusable
 	}
 	manager.Teach(library)
-	c.web.Lessons, c.web.Scorm = library, scormPackager()
+	c.web.Lessons = library
+	c.web.Scorm = scormPackager()
 	var measured *journal.Measured
 	if c.data != "" {
-		transfer.PrepareDir(c.data, log)
-		files, err := journal.OpenFiles(c.data, log)
-		if err == nil {
-			defer closeSoon(func() { _ = files.Close() })
-			measured = &journal.Measured{Journal: files}
-			err = manager.KeepIn(measured)
-		}
-		if err == nil {
-			c.web.Links, err = moment.OpenFiles(filepath.Join(c.data, layout.Links), moment.DefaultRoom())
-		}
-		if err == nil {
-			c.web.Records, err = records.OpenDir(filepath.Join(c.data, layout.Records), log)
-		}
-		if err == nil {
-			c.web.Register, err = register.Open(filepath.Join(c.data, layout.Classes), c.limits.KeepJournals, log)
+		journals, err := openData(&c, manager, log)
+		if journals != nil {
+			defer closeWithTimeout(func() { _ = journals.Journal.Close() })
 		}
 		if errors.Is(err, syscall.ENOTDIR) {
 			err = fmt.Errorf("%w\n-data must be a directory (it is created if needed), but %s or one of its parents is a file", err, c.data)
@@ -111,6 +100,7 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 			fmt.Fprintln(stderr, "playground:", disk.Explain(c.data, err))
 			return exitUnusable
 		}
+		measured = journals
 		checking, stopChecking := context.WithCancel(ctx)
 		defer stopChecking()
 		go logDamage(checking, c.data, log)
@@ -131,16 +121,17 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		c.web.Records = records.InMemoryWithin(budget.Memory(c.limits.Memory), log)
 	}
 	c.web.Records.StartSweeping()
-	defer closeSoon(c.web.Records.Close)
+	defer closeWithTimeout(c.web.Records.Close)
 	if c.web.Register != nil {
-		defer closeSoon(c.web.Register.Close)
+		defer closeWithTimeout(c.web.Register.Close)
 	}
 	server, err := web.New(manager, c.web, log)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitUnusable
 	}
-	metrics, closeOps, err := serveOps(ctx, c, ops.Sources{Version: c.web.Version, Sessions: manager.Figures, Web: server.Figures, Journals: measured, Data: c.data}, log)
+	sources := ops.Sources{Version: c.web.Version, Sessions: manager.Figures, Web: server.Figures, Journals: measured, Data: c.data}
+	metrics, closeOps, err := serveOps(ctx, c, sources, log)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitFailed
@@ -148,9 +139,9 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	defer closeOps()
 	log.Info("started", "version", c.web.Version, "address", listener.Addr().String(), metrics,
 		"memory", describeMemory(c.limits.Memory), "maxSessions", c.limits.Sessions, slog.Group("settings", c.given...))
-	// In one piece: who reads the first line may read no further.
-	fmt.Fprint(stdout, greeting(c, clicked, log))
-	if opens {
+	// This is a single write, because a program may close the pipe after the first line.
+	fmt.Fprint(stdout, greeting(c, doubleClicked, log))
+	if opensBrowser {
 		desktop.OpenBrowser(c.home(listen.LocalURL(listener.Addr())), stderr)
 	}
 	if err := server.Serve(ctx, listener); err != nil {
@@ -160,13 +151,37 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	return exitOK
 }
 
-// closeSoon closes what is kept in -data, but does not wait for a disk that hangs: the process would be killed, and what is there is whole
-// at any moment.
-func closeSoon(closeIt func()) {
+// openData opens the stores in -data, and adds them to the manager and to c.web. Unless the journals are nil, the caller must close
+// them, even after an error, because they hold the directory's lock.
+func openData(c *config, manager *session.Manager, log *slog.Logger) (*journal.Measured, error) {
+	transfer.PrepareDir(c.data, log)
+	files, err := journal.OpenFiles(c.data, log)
+	if err != nil {
+		return nil, err
+	}
+	journals := &journal.Measured{Journal: files}
+	if err := manager.KeepIn(journals); err != nil {
+		return journals, err
+	}
+	c.web.Links, err = moment.OpenFiles(filepath.Join(c.data, layout.Links), moment.DefaultRoom())
+	if err != nil {
+		return journals, err
+	}
+	c.web.Records, err = records.OpenDir(filepath.Join(c.data, layout.Records), log)
+	if err != nil {
+		return journals, err
+	}
+	c.web.Register, err = register.Open(filepath.Join(c.data, layout.Classes), c.limits.KeepJournals, log)
+	return journals, err
+}
+
+// closeWithTimeout closes a store, but doesn't wait for a disk that hangs, because a supervisor would then kill the process. The stored
+// data is consistent at every moment.
+func closeWithTimeout(closeStore func()) {
 	closed := make(chan struct{})
 	go func() {
 		defer close(closed)
-		closeIt()
+		closeStore()
 	}()
 	select {
 	case <-closed:
@@ -174,8 +189,8 @@ func closeSoon(closeIt func()) {
 	}
 }
 
-// greeting says where the server is found: from this machine in its first line, which programs read, then from others.
-func greeting(c config, clicked bool, log *slog.Logger) string {
+// greeting lists the server's URLs. Programs read the first line, which has the URL for this machine.
+func greeting(c config, doubleClicked bool, log *slog.Logger) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Raft Playground: %s\n", c.home(listen.LocalURL(c.web.Listener)))
 	if c.web.URL != "" {
@@ -185,22 +200,23 @@ func greeting(c config, clicked bool, log *slog.Logger) string {
 		if err != nil {
 			log.Warn("failed to list network addresses", "error", err)
 		}
-		b.WriteString(forOthers(at, all, c.home))
+		b.WriteString(networkURLs(at, all, c.home))
 	}
-	if clicked {
+	if doubleClicked {
 		b.WriteString("Press Ctrl+C or close this window to stop.\n")
 	}
 	return b.String()
 }
 
-// forOthers lists the addresses for phones and other computers of the same network, a line each. Those of virtual networks, as a
-// container has, lead to none of them.
-func forOthers(listener *net.TCPAddr, all []lan.Address, home func(string) string) string {
+// networkURLs lists the URLs for other devices on the local network, one per line. It leaves out virtual networks, such as a
+// container's, which those devices can't reach.
+func networkURLs(listener *net.TCPAddr, all []lan.Address, home func(string) string) string {
 	var b strings.Builder
 	at, _ := netip.AddrFromSlice(listener.IP)
 	for _, a := range lan.Under(at.Unmap(), all) {
 		if a.Kind == lan.WiFi || a.Kind == lan.Cable {
-			fmt.Fprintf(&b, "On your local network (%s): %s\n", a.Interface, home("http://"+netip.AddrPortFrom(a.IP, uint16(listener.Port)).String()))
+			origin := "http://" + netip.AddrPortFrom(a.IP, uint16(listener.Port)).String()
+			fmt.Fprintf(&b, "On your local network (%s): %s\n", a.Interface, home(origin))
 		}
 	}
 	return b.String()
@@ -228,12 +244,13 @@ func ownLessons(dir string, log *slog.Logger) (fs.FS, error) {
 		if alone := oneLesson(dir); alone != nil {
 			return alone, nil
 		}
-		log.Warn("no lessons found in the lessons directory", "lessons", dir, "cure", "add one subdirectory per lesson; run playground lesson new "+filepath.Join(dir, "my-lesson")+" to create one")
+		log.Warn("no lessons found in the lessons directory", "lessons", dir,
+			"cure", "add one subdirectory per lesson; run playground lesson new "+filepath.Join(dir, "my-lesson")+" to create one")
 	}
 	return own, nil
 }
 
-// home is where the playground begins, at an address of this server.
-func (c config) home(server string) string {
-	return strings.TrimSuffix(server, "/") + c.web.BasePath + "/"
+// home returns the home page's URL at one of the server's origins.
+func (c config) home(origin string) string {
+	return strings.TrimSuffix(origin, "/") + c.web.BasePath + "/"
 }

@@ -10,7 +10,7 @@ import (
 	"raftplayground/internal/process/desktop"
 )
 
-// warnOfUnknown names the environment variables that look like an option, and are none.
+// warnOfUnknown logs the environment variables that have our prefix but match no option.
 func warnOfUnknown(variables []string, log *slog.Logger) {
 	var known, names []string
 	for _, o := range options() {
@@ -20,7 +20,7 @@ func warnOfUnknown(variables []string, log *slog.Logger) {
 	for _, variable := range variables {
 		name, value, _ := strings.Cut(variable, "=")
 		upper := strings.ToUpper(name)
-		isOurs := strings.HasPrefix(upper, desktop.VariablePrefix) && !isOfService(name, value)
+		isOurs := strings.HasPrefix(upper, desktop.VariablePrefix) && !isServiceVariable(name, value)
 		isKnown := slices.Contains(known, name) || runtime.GOOS == "windows" && slices.Contains(known, upper)
 		if !isOurs || isKnown {
 			continue
@@ -33,9 +33,9 @@ func warnOfUnknown(variables []string, log *slog.Logger) {
 	}
 }
 
-// isOfService tells the variables by which Kubernetes and Docker tell a container of a service that is called playground.
-func isOfService(name, value string) bool {
-	return ofService.MatchString(name) || name == "PLAYGROUND_PORT" && strings.Contains(value, "://")
+// isServiceVariable reports whether Kubernetes or Docker has set a variable, to describe a service named playground.
+func isServiceVariable(name, value string) bool {
+	return serviceVariable.MatchString(name) || name == "PLAYGROUND_PORT" && strings.Contains(value, "://")
 }
 
-var ofService = regexp.MustCompile(`^PLAYGROUND_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP)(_\w+)?)$`)
+var serviceVariable = regexp.MustCompile(`^PLAYGROUND_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP)(_\w+)?)$`)

@@ -26,7 +26,7 @@ func writeVersion(w io.Writer) {
 	fmt.Fprintf(w, "playground %s %s %s/%s\n", version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }
 
-// version is the release, or what the Go tool knows of the source it was built from.
+// version returns the release, or else the module version that the Go tool has recorded.
 func version() string {
 	if release != "" {
 		return release
