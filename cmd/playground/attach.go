@@ -129,7 +129,9 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	if err != nil {
 		return nil, err
 	}
-	o.Program, o.OmitIDs, o.ZeroBased = program, !*ids, flags.isSet("node-count")
+	o.Program = program
+	o.OmitIDs = !*ids
+	o.ZeroBased = flags.isSet("node-count")
 	o.WeakServices = flags.isSet("strong-services") && !o.StrongServices
 	o.Warn = func(text string) { fmt.Fprintln(stderr, "Warning:", text) }
 	if o.check > 0 {

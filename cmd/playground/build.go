@@ -71,7 +71,9 @@ func checkBuilds(ctx context.Context, args []string, _ environment, stdout, stde
 
 // reportBuilds prints each row when its grade is ready, and returns the exit status.
 func reportBuilds(entries []buildcheck.Entry, files []*classFile, options buildOptions, stdout, stderr io.Writer) int {
-	p, exit, start := i18n.For(options.lang), exitOK, time.Now()
+	p := i18n.For(options.lang)
+	exit := exitOK
+	start := time.Now()
 	rows := [][]any{{"file", "last stage passed", "problem"}}
 	if options.byStudent {
 		rows[0] = []any{"name", "id", "file", "last stage passed", "problem", "not graded", "note"}

@@ -135,8 +135,10 @@ func (o *repeatOptions) printOutcomes(ctx context.Context, plan *repeat.Plan, st
 	var stopped error
 	for tally.Runs < o.runs && stopped == nil {
 		var run repeat.Run
-		if run, stopped = plan.Run(ctx, tally.Runs+1); stopped == nil {
-			if tally.Add(run); rows != nil {
+		run, stopped = plan.Run(ctx, tally.Runs+1)
+		if stopped == nil {
+			tally.Add(run)
+			if rows != nil {
 				rows.Add(&run)
 			}
 			set(tally.Runs)

@@ -35,7 +35,8 @@ func createNumberedScenarioFile(stem string, s sim.Scenario) (name string, err e
 		return "", err
 	}
 	for i := 1; ; i++ {
-		if name = stem + ".json"; i > 1 {
+		name = stem + ".json"
+		if i > 1 {
 			name = fmt.Sprintf("%s-%d.json", stem, i)
 		}
 		if err := writeNew(name, text); !errors.Is(err, fs.ErrExist) {

@@ -57,7 +57,8 @@ func textFilesIn(directory string) ([]string, error) {
 		case isHidden || entry.IsDir():
 			return nil
 		}
-		if seen++; seen > maxDirectoryFiles {
+		seen++
+		if seen > maxDirectoryFiles {
 			return fmt.Errorf("it has more than %d files; name the logs or a smaller directory", maxDirectoryFiles)
 		}
 		if name := filepath.Join(directory, filepath.FromSlash(path)); isTextFile(name) {
@@ -220,7 +221,8 @@ type gzipText struct {
 
 func (g *gzipText) Read(p []byte) (int, error) {
 	n, err := g.text.Read(p)
-	if g.left -= n; g.left < 0 {
+	g.left -= n
+	if g.left < 0 {
 		return 0, fmt.Errorf("it holds more than %d MB; extract it, and keep the part that you need", maxDecompressed>>20)
 	}
 	if err != nil && !errors.Is(err, io.EOF) {

@@ -36,9 +36,13 @@ func printTranscript(scenario sim.Scenario, checker sim.Checker, o transcriptOpt
 	if o.Format == "text" && len(broken) > 0 {
 		_, _ = out.WriteString(brokenRulesNotice(broken, words) + "\n")
 	}
-	observe, finish, footer := o.printer(out, words), func() {}, io.Writer(out)
+	observe := o.printer(out, words)
+	finish := func() {}
+	footer := io.Writer(out)
 	if d := o.diagram(&scenario); d != nil {
-		observe, finish, footer = d.Observe, func() { _, _ = d.WriteTo(out) }, stderr
+		observe = d.Observe
+		finish = func() { _, _ = d.WriteTo(out) }
+		footer = stderr
 	}
 	cluster, runErr := scenario.Run(observe, checker)
 	if cluster != nil {

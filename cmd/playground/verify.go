@@ -93,7 +93,8 @@ func verify(f submission, lessons certificate.Lessons) verified {
 	if v.err != nil {
 		return v
 	}
-	if v.of, v.err = certificate.Read(f.Data); v.err == nil {
+	v.of, v.err = certificate.Read(f.Data)
+	if v.err == nil {
 		v.proof, v.err = v.of.Prove(lessons)
 	}
 	if v.proof != nil {
@@ -165,7 +166,9 @@ func (v verified) cells() []any {
 	}
 	if v.proof != nil {
 		reached, of := v.proof.Count()
-		cells[3], cells[4], cells[5] = reached, of, strings.Join(v.missing(), " ")
+		cells[3] = reached
+		cells[4] = of
+		cells[5] = strings.Join(v.missing(), " ")
 	}
 	return cells
 }
