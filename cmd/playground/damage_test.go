@@ -193,14 +193,14 @@ func TestAMissingFolderIsNamedAndRestored(t *testing.T) {
 }
 
 func recoverFolder(t *testing.T, folder string, restarts bool) {
-	const everything = "Clusters: 7, links: 6, classes: 6, records: 25"
 	dir, archives := t.TempDir(), t.TempDir()
 	must(t, os.CopyFS(dir, os.DirFS(filepath.Join(damagedFixture, "data"))))
 	store, _ := openDirectory(dir, slog.New(slog.DiscardHandler), t.Output()) // unlike a server, this expires nothing
 	must(t, store.Close())
 	nightly := filepath.Join(archives, "backup.tar.gz")
 	backUp := func() result { return playground(t, nil, "data", "backup", "-data", dir, nightly) }
-	backUp().want(t, exitOK, everything)
+	backUp().want(t, exitOK, "complete")
+	before := filesIn(t, dir)
 
 	must(t, os.RemoveAll(filepath.Join(dir, folder)))
 	backUp().want(t, exitFailed, folder+"/: the folder is missing")
@@ -227,7 +227,13 @@ func recoverFolder(t *testing.T, folder string, restarts bool) {
 	if restored.code != exitOK || restored.stderr != "" || !strings.Contains(restored.stdout, folder+"/") {
 		t.Errorf("%+v", restored)
 	}
-	backUp().want(t, exitOK, everything)
+	backUp().want(t, exitOK, "complete")
+	after := filesIn(t, dir)
+	for name, content := range before {
+		if holdsWork(kindOf(name, content)) && len(after[name]) == 0 {
+			t.Errorf("%s is still missing", name)
+		}
+	}
 }
 
 func (m morning) recoverFrom(t *testing.T, kind, victim, harm string) {
