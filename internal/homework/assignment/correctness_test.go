@@ -142,7 +142,9 @@ func TestCopyKeepsMarksSecretsAndExtensions(t *testing.T) {
 		}}
 		copyAll := func() {
 			c.must(copier.Copy(t.Context(), id))
-			c.must(Copy(t.Context(), from, to, c.key.ID()))
+			if _, err := Copy(t.Context(), from, to, c.key.ID(), false); err != nil {
+				t.Fatal(err)
+			}
 		}
 		c.try(ann, 0, false)
 		copyAll()

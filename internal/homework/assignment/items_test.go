@@ -142,7 +142,9 @@ func TestAnOlderCopyDoesNotUndoAGrantOrItsWithdrawal(t *testing.T) {
 	}}
 	c.must(c.Grant(t.Context(), c.current(), id, slot, false, "note"))
 	c.must(copier.Copy(t.Context(), id))
-	c.must(Copy(t.Context(), from, to, c.key.ID()))
+	if _, err := Copy(t.Context(), from, to, c.key.ID(), false); err != nil {
+		t.Fatal(err)
+	}
 	there.wantGrades(quizzes, 33)
 	c.must(there.Withdraw(t.Context(), there.current(), id, slot))
 	for _, step := range []string{"a", "b"} {

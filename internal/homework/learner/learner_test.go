@@ -353,7 +353,7 @@ func TestCopyingCombinesWorkFromBothStores(t *testing.T) {
 	there := &student{t, newStore(), here.lesson, here.id, here.code}
 	copyOver := func() error {
 		stranger := func(string, ID) (Membership, error) { return Stranger, nil }
-		return Copier{here.store, there.store, stranger}.Copy(t.Context(), here.id)
+		return Copier{From: here.store, To: there.store, Membership: stranger}.Copy(t.Context(), here.id)
 	}
 	must(t, copyOver())
 	here.save(Work{Runs: here.solve(0)})
