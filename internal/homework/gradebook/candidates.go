@@ -13,7 +13,7 @@ import (
 	"raftplayground/internal/text/usertext"
 )
 
-// Candidate is a column under an unknown heading whose values could be what students enter. Only the teacher can tell student IDs
+// Candidate is a column whose values could be what students enter. Only the teacher can tell student IDs
 // from phone numbers, or a student's address from their lab partner's.
 type Candidate struct {
 	Column  int    `json:"column"`
@@ -38,12 +38,13 @@ type Question struct {
 	Candidates []Candidate `json:"candidates"`
 	// Rows are the file's rows, without the columns that no answer needs.
 	Rows []spreadsheet.Row `json:"rows,omitempty"`
+	// Settled are the columns that are read whatever the answer is. Older questions don't have them.
+	Settled columns `json:"settled,omitzero"`
 }
 
-// Headings are the headings of the columns that a teacher has picked, so that the next version of the file needs no question.
-type Headings struct {
-	ID    string `json:"id,omitempty"`
-	Email string `json:"email,omitempty"`
+// guesses reports whether the roster uses a column of this kind that the teacher has yet to confirm. q may be nil.
+func (q *Question) guesses(f field) bool {
+	return q != nil && slices.ContainsFunc(q.Candidates, func(c Candidate) bool { return c.Used && c.field() == f })
 }
 
 // maxCandidates keeps the question short, and a wide gradebook within one record.
@@ -56,8 +57,37 @@ type table struct {
 	named  columns
 }
 
-func (t table) sample() []spreadsheet.Row {
-	return t.rows[t.header+1 : min(len(t.rows), t.header+1+maxSampledRows)]
+func (t table) body() []spreadsheet.Row { return t.rows[t.header+1:] }
+
+func (t table) sample() []spreadsheet.Row { return t.body()[:min(len(t.body()), maxSampledRows)] }
+
+func (t table) heading(column int) string {
+	if t.header < 0 {
+		return ""
+	}
+	return t.rows[t.header].Cell(column)
+}
+
+// values returns the sample's cells in a column that could be identifiers by their length.
+func (t table) values(column int) (cells []string) {
+	for _, row := range t.sample() {
+		if cell := row.Cell(column); cell != "" && len(cell) <= MaxIdentifier {
+			cells = append(cells, cell)
+		}
+	}
+	return cells
+}
+
+// countsRows reports whether a column only numbers the rows. They may have been sorted since, and some deleted.
+func (t table) countsRows(column int) bool {
+	values := t.values(column)
+	small := 0
+	for _, cell := range values {
+		if n, err := strconv.Atoi(unformatted(cell)); err == nil && n <= 2*len(t.body())+10 {
+			small++
+		}
+	}
+	return 2*small > len(values)
 }
 
 // fills reports whether any student has a value in a named column.
@@ -76,34 +106,85 @@ func (t table) suffices(entered Entered) bool {
 	})
 }
 
-// candidates lists the columns that could hold what students enter, for each kind of identifier that no named column has.
-func (t table) candidates(meter *budget.Meter, entered Entered) (all []Candidate) {
-	rows, isUnnamed := t.sample(), !t.named.identify()
-	taken := slices.Collect(maps.Values(t.named))
-	byKind := columnsByKind(rows)
+// settle returns the table with the columns that need no question, and the candidates for the other kinds of identifier.
+// matched are the columns that have the previous roster's values.
+func (t table) settle(meter *budget.Meter, entered Entered, previous Sheet, matched columns) (table, []Candidate) {
+	byHeading := t.named
+	t.named = byHeading.with(matched)
+	settled := t
+	settled.named = maps.Clone(t.named)
+	var all []Candidate
 	for _, f := range []field{studentID, email} {
-		if t.fills(f) {
+		if !t.fills(f) {
+			if found := t.unknownColumns(meter, f, entered); !t.areRejected(f, found, previous.Rejected) {
+				all = t.appendCandidates(all, f, found, -1)
+			}
 			continue
 		}
-		found := slices.DeleteFunc(slices.Clone(byKind[f]), func(column int) bool {
-			isWanted := entered.allows(f == email) || isUnnamed || isIssued(t.rows[t.header].Cell(column))
-			return !isWanted || slices.Contains(taken, column) || meter.Err() != nil || !t.named.identifiesBy(meter, f, column, rows)
-		})
-		if len(found) == 0 && isUnnamed { // even 007 is better than nothing
-			found = byKind[f]
+
+		current := t.named[f]
+		isMatched := matched.isAt(f, current)
+		isUnconfirmed := previous.Question.guesses(f) && !byHeading.isAt(f, current)
+		var rivals []int
+		switch {
+		case isUnconfirmed, f == studentID && t.countsRows(current):
+			rivals = t.unknownColumns(meter, f, Entered{ID: true, Email: true})
+		case byHeading.has(f) && byHeading[f] != current && t.named.identifiesBy(meter, f, byHeading[f], t.sample()):
+			rivals = []int{byHeading[f]}
 		}
-		for _, column := range found[:min(len(found), maxCandidates)] {
-			c := Candidate{Column: column, Email: f == email}
-			if t.header >= 0 {
-				c.Heading = usertext.Line(t.rows[t.header].Cell(column), 60)
-			}
-			if slices.ContainsFunc(all, func(other Candidate) bool { return other.Heading == c.Heading }) {
-				c.Heading = "" // its number tells it apart
-			}
-			first := slices.IndexFunc(rows, func(row spreadsheet.Row) bool { return kindOf(row.Cell(column)) == f })
-			c.Sample = usertext.Line(rows[first].Cell(column), 60)
-			all = append(all, c)
+		isDecided := len(rivals) == 0 || isMatched && t.areRejected(f, rivals, previous.Rejected)
+		if isDecided && !isUnconfirmed {
+			continue
 		}
+
+		delete(settled.named, f)
+		found := append([]int{current}, rivals...)
+		// Forms and databases put "ID" above their row numbers. Under "Student ID", 1, 2 and 3 are more likely real.
+		isDispensable := !isMatched && headingKey(t.heading(current)) == "id" && settled.suffices(entered)
+		switch {
+		case !isMatched && settled.named.identify() && t.areRejected(f, found, previous.Rejected):
+		case isDispensable:
+			all = t.appendCandidates(all, f, found, -1)
+		default:
+			all = t.appendCandidates(all, f, found, current)
+		}
+	}
+	return settled, all
+}
+
+// unknownColumns lists the unnamed columns that could hold a kind of identifier that students enter.
+func (t table) unknownColumns(meter *budget.Meter, f field, entered Entered) (found []int) {
+	isUnnamed := !t.named.identify()
+	taken := slices.Collect(maps.Values(t.named))
+	ofKind := columnsByKind(t.sample())[f]
+	for _, column := range ofKind {
+		isWanted := entered.allows(f == email) || isUnnamed || isIssued(t.heading(column))
+		isFree := !slices.Contains(taken, column) && !secretHeading.MatchString(t.heading(column))
+		if isWanted && isFree && meter.Err() == nil && t.named.identifiesBy(meter, f, column, t.sample()) {
+			found = append(found, column)
+		}
+	}
+	if len(found) == 0 && isUnnamed { // even 007 is better than nothing
+		found = ofKind
+	}
+	return found[:min(len(found), maxCandidates)]
+}
+
+// secretHeading matches the heading of numbers that look like student IDs, but shouldn't be stored even for a question.
+var secretHeading = regexp.MustCompile(`(?i)\b(ssn|social security)\b`)
+
+// appendCandidates appends a candidate for each column. used is the one that counts until the teacher answers, or -1.
+func (t table) appendCandidates(all []Candidate, f field, found []int, used int) []Candidate {
+	for _, column := range found {
+		c := Candidate{Column: column, Heading: usertext.Line(t.heading(column), 60), Email: f == email, Used: column == used}
+		if slices.ContainsFunc(all, func(other Candidate) bool { return other.Heading == c.Heading }) {
+			c.Heading = "" // its number tells it apart
+		}
+		if values := t.values(column); len(values) > 0 {
+			first := slices.IndexFunc(values, func(cell string) bool { return kindOf(cell) == f })
+			c.Sample = usertext.Line(values[max(first, 0)], 60)
+		}
+		all = append(all, c)
 	}
 	return all
 }
@@ -133,6 +214,10 @@ var idHeading = regexp.MustCompile(`(ID|Id|\bid)$`)
 func (t table) guesses(candidates []Candidate, entered Entered) (guesses []Candidate) {
 	ids := slices.DeleteFunc(slices.Clone(candidates), func(c Candidate) bool { return c.Email })
 	addresses := candidates[len(ids):]
+	// Digits in groups are more often a phone number.
+	if plain := slices.DeleteFunc(slices.Clone(ids), func(c Candidate) bool { return digitGroups.MatchString(c.Sample) }); len(plain) > 0 {
+		ids = plain
+	}
 	if len(ids) > 1 && !t.named.identify() {
 		return nil
 	}
@@ -151,7 +236,16 @@ func (t table) guesses(candidates []Candidate, entered Entered) (guesses []Candi
 }
 
 // notAnID matches row numbers, scores and dates.
-var notAnID = regexp.MustCompile(`^(.{0,3}|\d+[.,]\d+%?|\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}\b.*)$`)
+var notAnID = regexp.MustCompile(`^(.{0,3}|\d+[.,]\d+%?|(\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{1,4})\b.*)$`)
+
+// digitGroups matches the only IDs that have spaces, such as 905 123 401.
+var digitGroups = regexp.MustCompile(`^\pL{0,2}\d+( \d+)+$`)
+
+func looksLikeIdentifier(cell string) bool {
+	_, valid := CleanIdentifier(cell)
+	isPhrase := strings.Contains(cell, " ") && !digitGroups.MatchString(cell)
+	return valid && !isPhrase && !notAnID.MatchString(cell)
+}
 
 // identifiesBy reports whether most students have a value of this kind in the column, and hardly any two have the same.
 func (c columns) identifiesBy(meter *budget.Meter, f field, column int, rows []spreadsheet.Row) bool {
@@ -169,7 +263,7 @@ func (c columns) identifiesBy(meter *budget.Meter, f field, column int, rows []s
 		cell = unformatted(cell)
 		if exponent.MatchString(cell) { // rounded IDs look alike, and are rejected with the reason later
 			having[student], values[student] = true, true
-		} else if _, valid := CleanIdentifier(cell); valid && !notAnID.MatchString(cell) && !strings.Contains(cell, " ") {
+		} else if looksLikeIdentifier(cell) {
 			having[student], values[cell] = true, true
 		}
 	}
@@ -193,15 +287,22 @@ func (t table) needed(candidates []Candidate, skipped []SkippedRow) []spreadshee
 		if reasons[row.Number] == SkipHeader && t.header >= 0 && !slices.Equal(row.Cells, t.rows[t.header].Cells) {
 			break
 		}
-		cells := make([]string, min(len(row.Cells), slices.Max(keep)+1))
-		for column := range cells {
-			if slices.Contains(keep, column) {
-				cells[column] = row.Cells[column]
-			}
-		}
-		if reasons[row.Number] == "" && strings.Join(cells, "") != "" {
-			rows[i].Cells = cells
+		reason := reasons[row.Number]
+		isStudent := reason == "" || reason == SkipRepeat || reason == SkipNote && t.named.name(row) != ""
+		if trimmed := withColumns(row, keep); isStudent && strings.Join(trimmed.Cells, "") != "" {
+			rows[i] = trimmed
 		}
 	}
 	return rows
+}
+
+// withColumns returns a row whose other cells are empty.
+func withColumns(row spreadsheet.Row, keep []int) spreadsheet.Row {
+	cells := make([]string, min(len(row.Cells), slices.Max(keep)+1))
+	for _, column := range keep {
+		if column < len(cells) {
+			cells[column] = row.Cells[column]
+		}
+	}
+	return spreadsheet.Row{Number: row.Number, Cells: cells}
 }

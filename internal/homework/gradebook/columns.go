@@ -12,7 +12,7 @@ import (
 	"raftplayground/internal/text/spreadsheet"
 )
 
-// field is what a column of a roster contains.
+// field is what a column of a roster contains. The numbers are stored in Question.Settled.
 type field int
 
 const (
@@ -38,11 +38,17 @@ var headings = map[field][]string{
 		"emailaddress", "email", "studentemail", "mail", "邮箱", "电子邮箱", "电子邮件", "电子邮件地址", "email地址", "邮箱地址",
 		"emailadresse", "courriel", "correo",
 	},
-	login:      {"sisloginid", "loginid", "username", "login", "netid", "用户名"},
-	fullName:   {"fullname", "studentname", "student", "name", "姓名", "学生姓名", "氏名", "이름"},
-	givenName:  {"firstname", "givenname", "first", "名", "名字", "vorname", "prénom", "nombre"},
-	familyName: {"lastname", "surname", "familyname", "last", "姓", "姓氏", "nachname", "nom", "apellidos"},
-	section:    {"section", "班级"},
+	login:    {"sisloginid", "loginid", "username", "login", "netid", "用户名"},
+	fullName: {"fullname", "studentname", "student", "name", "姓名", "学生姓名", "氏名", "이름"},
+	givenName: {
+		"firstname", "givenname", "first", "studentfirst", "studentfirstname", "studentfirstmiddle", "firstmiddle", "名", "名字",
+		"vorname", "vornamen", "prénom", "prenom", "prénoms", "prenoms", "nombre", "nombres",
+	},
+	familyName: {
+		"lastname", "surname", "familyname", "last", "studentlast", "studentlastname", "姓", "姓氏",
+		"nachname", "familienname", "nom", "nomdefamille", "apellidos", "apellido",
+	},
+	section: {"section", "班级"},
 }
 
 var headingNote = regexp.MustCompile(`\(.*\)|\[.*\]`)
@@ -83,6 +89,13 @@ func (c columns) has(f field) bool {
 	return ok
 }
 
+func (c columns) isAt(f field, column int) bool { return c.has(f) && c[f] == column }
+
+// identifiesAt reports whether a column is one of identifierFields.
+func (c columns) identifiesAt(column int) bool {
+	return slices.ContainsFunc(identifierFields, func(f field) bool { return c.isAt(f, column) })
+}
+
 // identify reports whether a column identifies students.
 func (c columns) identify() bool {
 	for f := range c {
@@ -112,6 +125,10 @@ func headerOf(row spreadsheet.Row) columns {
 				break
 			}
 		}
+	}
+	if c.has(fullName) && keys[c[fullName]] == "name" && slices.Contains(keys, "vorname") && !c.has(familyName) {
+		c[familyName] = c[fullName] // as usual in German
+		delete(c, fullName)
 	}
 	// Half of a name implies the other half, under a heading such as "Preferred/First Name".
 	for f, other := range map[field]field{givenName: familyName, familyName: givenName} {

@@ -70,25 +70,14 @@ type Sheet struct {
 	Skipped []SkippedRow `json:"skipped,omitempty"`
 	// Question is nil unless there are columns that the teacher has yet to decide on.
 	Question *Question `json:"question,omitempty"`
-	Picked   Headings  `json:"picked,omitzero"`
-}
-
-// InUse returns the headings that the list's next version should use. They include those that an earlier version guessed, because
-// students may have joined by them.
-func (s Sheet) InUse() Headings {
-	for _, row := range s.Skipped {
-		if row.Reason == SkipGuessed {
-			id, email, _ := strings.Cut(row.Text, " · ")
-			return Headings{ID: id, Email: cmp.Or(email, id)} // a single heading may be either
-		}
-	}
-	return s.Picked
+	// Rejected has a pattern for each column that the teacher has decided against: see patternOf.
+	Rejected []string `json:"rejected,omitempty"`
 }
 
 // ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
-// addresses. picked is from the list's previous version. The work is charged to the budget in ctx. An error is a *RosterError,
+// addresses. previous is the stored roster, if any. The work is charged to the budget in ctx. An error is a *RosterError,
 // unless ctx has ended. With FaultAmbiguous, the sheet has a question.
-func ReadRoster(ctx context.Context, raw []byte, entered Entered, picked Headings) (Sheet, error) {
+func ReadRoster(ctx context.Context, raw []byte, entered Entered, previous Sheet) (Sheet, error) {
 	rows, err := spreadsheet.Read(ctx, raw, "姓名", "学号", "邮箱", "邮件")
 	if err == nil && len(rows) == 0 {
 		err = &RosterError{Fault: FaultEmpty}
@@ -96,7 +85,7 @@ func ReadRoster(ctx context.Context, raw []byte, entered Entered, picked Heading
 	if err != nil {
 		return Sheet{}, asRosterError(err)
 	}
-	sheet, err := tableOf(unfolded(rows)).read(budget.From(ctx), entered, picked)
+	sheet, err := tableOf(unfolded(rows)).read(budget.From(ctx), entered, previous)
 	if err != nil && markup.MatchString(rows[0].Cell(0)) {
 		return Sheet{}, &RosterError{Fault: FaultFormat}
 	}
@@ -106,15 +95,21 @@ func ReadRoster(ctx context.Context, raw []byte, entered Entered, picked Heading
 // markup matches the start of the HTML and XML that some registrars' systems save as XLS.
 var markup = regexp.MustCompile(`^<([!?]|\w+[ >]|\w+$)`)
 
-// Answer reads the file again with the candidates that have these column numbers. It fails like ReadRoster.
-func (q *Question) Answer(ctx context.Context, chosen ...int) (Sheet, error) {
+// Answer reads the question's file again with the candidates that have these column numbers. It fails like ReadRoster.
+func (s Sheet) Answer(ctx context.Context, chosen ...int) (Sheet, error) {
+	q := s.Question
+	t := tableOf(q.Rows)
+	if q.Settled != nil {
+		t.named = q.Settled
+	}
 	candidates := using(q.Candidates, func(c Candidate) bool { return slices.Contains(chosen, c.Column) })
-	sheet, err := tableOf(q.Rows).readWith(budget.From(ctx), candidates)
+	sheet, err := t.readWith(budget.From(ctx), candidates)
+	sheet.Rejected = slices.DeleteFunc(slices.Clone(s.Rejected), func(pattern string) bool {
+		return slices.ContainsFunc(candidates, func(c Candidate) bool { return c.field() == kindOf(pattern) })
+	})
 	for _, c := range candidates {
-		if c.Used && c.Email {
-			sheet.Picked.Email = c.Heading
-		} else if c.Used {
-			sheet.Picked.ID = c.Heading
+		if !c.Used {
+			sheet.Rejected = append(sheet.Rejected, patternOf(c.Sample))
 		}
 	}
 	return sheet, asRosterError(err)
@@ -148,18 +143,20 @@ func using(candidates []Candidate, isUsed func(Candidate) bool) []Candidate {
 	return candidates
 }
 
-// read uses a candidate only if the teacher has picked it before, if its heading says that the school issued it, or if students
-// could otherwise enter nothing that the roster has.
-func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (sheet Sheet, err error) {
-	wasPicked := func(c Candidate) bool {
-		return c.Heading != "" && (c.Email && strings.EqualFold(c.Heading, picked.Email) || !c.Email && strings.EqualFold(c.Heading, picked.ID))
+// read uses the columns that have the previous roster's values, and then those with a known heading. It uses another only if its
+// heading says that the school issued it, or if students could otherwise enter nothing that the roster has.
+func (t table) read(meter *budget.Meter, entered Entered, previous Sheet) (sheet Sheet, err error) {
+	matched := t.matchingColumns(meter, previous.People)
+	if len(matched) == 0 { // the answers were about another list
+		previous = Sheet{}
 	}
-	candidates := using(t.candidates(meter, entered), wasPicked)
+	t, candidates := t.settle(meter, entered, previous, matched)
 	attempts := [][]Candidate{candidates}
-	if !slices.ContainsFunc(candidates, wasPicked) && !t.suffices(entered) {
+	isEnterable := func(c Candidate) bool { return c.Used && entered.allows(c.Email) }
+	if !slices.ContainsFunc(candidates, isEnterable) && !t.suffices(entered) {
 		attempts = nil
 		for _, guess := range t.guesses(candidates, entered) {
-			attempts = append(attempts, using(candidates, func(c Candidate) bool { return c == guess }))
+			attempts = append(attempts, using(candidates, func(c Candidate) bool { return c == guess || c.Used && c.Email != guess.Email }))
 		}
 		attempts = append(attempts, candidates)
 	}
@@ -182,11 +179,17 @@ func (t table) read(meter *budget.Meter, entered Entered, picked Headings) (shee
 	} else if err != nil {
 		return Sheet{}, err
 	}
-	sheet.Picked = picked
-	// A column that students can't enter is worth a question only if the roster depends on it.
-	candidates = slices.DeleteFunc(candidates, func(c Candidate) bool { return err == nil && !c.Used && !entered.allows(c.Email) })
+	sheet.Rejected = previous.Rejected
+	// Columns that students can't enter are worth a question only if the roster depends on one, or its heading says so.
+	matters := map[field]bool{studentID: entered.ID, email: entered.Email}
+	for _, c := range candidates {
+		if err != nil || c.Used || isHeading(c.Heading) {
+			matters[c.field()] = true
+		}
+	}
+	candidates = slices.DeleteFunc(candidates, func(c Candidate) bool { return !matters[c.field()] })
 	if len(candidates) > 0 {
-		sheet.Question = &Question{candidates, t.needed(candidates, sheet.Skipped)}
+		sheet.Question = &Question{Candidates: candidates, Rows: t.needed(candidates, sheet.Skipped), Settled: t.named}
 	}
 	return sheet, cmp.Or(meter.Err(), err)
 }

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -71,6 +72,10 @@ func TestReadRoster(t *testing.T) {
 		"Chinese Excel":           {encoded(t, simplifiedchinese.GBK, "序号,学号,姓名,邮箱\r\n1,202301020304,王芳,wang@example.edu\r\n"), both[1:]},
 		"only addresses":          {"zoe@example.edu\nWang <wang@example.edu>", []Person{{Email: zoe.Email}, {Email: wang.Email}}},
 		"preferred name":          {"Last Name,Preferred/First Name,Student ID,Email\nMüller,Zoë,007,zoe@example.edu\n", both[:1]},
+		"PeopleSoft names":        {"Student Last,Student First Middle,ID,Email\nMüller,Zoë,007,zoe@example.edu\n", both[:1]},
+		"French without accents":  {"nom;prenom;id;courriel\nMüller;Zoë;007;zoe@example.edu\n", both[:1]},
+		"Familienname":            {"Familienname;Vorname;ID;E-Mail\nMüller;Zoë;007;zoe@example.edu\n", both[:1]},
+		"Name and Vorname":        {"Name;Vorname;ID;E-Mail\nMüller;Zoë;007;zoe@example.edu\n", both[:1]},
 		"commas in names":         {"Name;ID\nMüller, Zoë;007\n", []Person{{Name: "Müller, Zoë", ID: "007"}}},
 		"Moodle": {
 			`"First name","Last name","ID number",Institution,Department,"Email address","Course total (Real)"` +
@@ -82,13 +87,13 @@ func TestReadRoster(t *testing.T) {
 			[]Person{{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}},
 		},
 	} {
-		sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Headings{})
+		sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Sheet{})
 		if sheet.Question != nil { // these files have no unrelated column
 			var all []int
 			for _, c := range sheet.Question.Candidates {
 				all = append(all, c.Column)
 			}
-			sheet, err = sheet.Question.Answer(t.Context(), all...)
+			sheet, err = sheet.Answer(t.Context(), all...)
 		}
 		if got := sheet.People; err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %+v, %v; want %+v", name, got, err, test.want)
@@ -124,7 +129,7 @@ func TestReadRosterRejects(t *testing.T) {
 		"too many":          {crowd.String(), RosterError{Fault: FaultTooLarge}},
 	} {
 		var got *RosterError
-		if sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Headings{}); !errors.As(err, &got) || *got != test.want {
+		if sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Sheet{}); !errors.As(err, &got) || *got != test.want {
 			t.Errorf("%s: got %d people, %v; want %v", name, len(sheet.People), err, &test.want)
 		}
 	}
@@ -180,13 +185,20 @@ func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu UID? Phone?", "260001+a@x.edu"},
 		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu UID?", "rounded"},
 		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu", ""},
+		{either, "ID,Start time,Email,Number\n2,1/2/27 9:00:01,a@x.edu,260001\n1,1/2/27 9:02:01,b@x.edu,260002\n", "a@x.edu b@x.edu ID? Number?", "2+a@x.edu 1+b@x.edu"},
+		{email, "ID,Email,Number\n1,a@x.edu,260001\n", "a@x.edu ID? Number?", "1+a@x.edu"},
+		{id, "学号,姓名,手机号\n1,王芳,13800138000\n", "1 学号! 手机号?", "1"},
+		{either, "ID,Email\n1,a@x.edu\n", "1+a@x.edu", ""},
+		{either, "Email,UID,SSN\na@x.edu,905-12-3401,000-12-3456\n", "a@x.edu UID?", "905-12-3401+a@x.edu"},
+		{either, "Email,UID,Room\na@x.edu,905 123 401,Hall 12\n", "a@x.edu UID?", "905123401+a@x.edu"},
+		{either, "Name,UID,Phone\nAnn,260001,555 0101\n", "260001 UID! Phone?", "260001"},
 		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002", ""},
 		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu", ""},
 	} {
-		sheet, err := ReadRoster(t.Context(), []byte(test.file), test.entered, Headings{})
+		sheet, err := ReadRoster(t.Context(), []byte(test.file), test.entered, Sheet{})
 		got, answered := describe(sheet, err), ""
 		if q := sheet.Question; q != nil {
-			answered = describe(q.Answer(t.Context(), q.Candidates[0].Column))
+			answered = describe(sheet.Answer(t.Context(), q.Candidates[0].Column))
 		}
 		if got != test.want || answered != test.answered {
 			t.Errorf("%q:\n got %s, then %s\nwant %s, then %s", test.file, got, answered, test.want, test.answered)
@@ -194,19 +206,61 @@ func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 	}
 }
 
-func TestAnotherUploadKeepsTheColumnsThatAnEarlierVersionGuessed(t *testing.T) {
-	for guessed, header := range map[string]string{
-		"UID":           "Name,uid,Email",
-		"Contact":       "Name,Student ID,Contact",
-		"UID · Contact": "Name,UID,Contact",
+func TestAnotherUpload(t *testing.T) {
+	const (
+		headless = "Ann,260001,a@x.edu\nBo,260002,b@x.edu\n"
+		phones   = "Email,Phone\na@x.edu,555-0101\n"
+		form     = "ID,Email,Number\n1,a@x.edu,260001\n2,b@x.edu,260002\n"
+		plain    = "Name,Student ID,Email\nAnn,260001,a@x.edu\nBo,260002,b@x.edu\n"
+		both     = "260001+a@x.edu 260002+b@x.edu"
+	)
+	for name, test := range map[string]struct {
+		first        string
+		answer       []int // nil leaves a question open
+		second, want string
+	}{
+		"no header":          {headless, []int{1, 2}, headless, both},
+		"an open question":   {headless, nil, headless, "a@x.edu b@x.edu 2? 3!"},
+		"none of these":      {phones, []int{}, "Mobile,Email\n555-0199,a@x.edu\n", "a@x.edu"},
+		"a new candidate":    {phones, []int{}, "Email,UID\na@x.edu,260001\n", "a@x.edu UID?"},
+		"the real IDs":       {form, []int{2}, form, both},
+		"the row numbers":    {form, []int{0}, form, "1+a@x.edu 2+b@x.edu"},
+		"neither":            {form, []int{}, form, "a@x.edu b@x.edu"},
+		"stored row numbers": {"ID,Email\n1,a@x.edu\n2,b@x.edu\n", nil, form, "1+a@x.edu 2+b@x.edu ID! Number?"},
+		"partners first":     {plain, nil, "Name,Partner,Own,UID\nAnn,b@x.edu,a@x.edu,260001\nBo,a@x.edu,b@x.edu,260002\n", both},
+		"only partners":      {plain, nil, "ID,Partner\n260001,b@x.edu\n260002,a@x.edu\n", "260001 260002 Partner?"},
+		"a rival heading":    {plain, nil, "Name,Student ID,UID\nAnn,770001,260-001\n", "260-001 UID! Student ID?"},
+		"renamed usernames":  {"Name,Username\nAnn,alee\n", nil, "Name,Account\nAnn,alee\n", "alee"},
+		"other students":     {plain, nil, "Email,UID\nc@x.edu,260003\n", "c@x.edu UID?"},
 	} {
-		sheet := Sheet{Skipped: []SkippedRow{{Row: 1, Reason: SkipGuessed, Text: guessed}}}
-		for range 2 {
-			var err error
-			sheet, err = ReadRoster(t.Context(), []byte(header+"\nAnn Lee,905123401,ann@example.edu\n"), either, sheet.InUse())
-			if err != nil || sheet.People[0].ID != "905123401" || sheet.People[0].Email != "ann@example.edu" || sheet.Question == nil {
-				t.Fatalf("%s: %+v, %v", header, sheet, err)
-			}
+		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{})
+		if test.answer != nil {
+			sheet, err = sheet.Answer(t.Context(), test.answer...)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if got := describe(ReadRoster(t.Context(), []byte(test.second), either, sheet)); got != test.want {
+			t.Errorf("%s: got %s, want %s", name, got, test.want)
 		}
 	}
+}
+
+func TestUnusedColumnsAreNotStored(t *testing.T) {
+	const ann = "Ann,private,a@x.edu,555-0101,260001,private\n"
+	const file = "Name,Notes,Email,Phone,UID,Health\n" + ann + ann + "Bo,private,,555-0102,260002,private\n"
+	wantWithout := func(sheet Sheet, err error, text string) {
+		t.Helper()
+		stored, _ := json.Marshal(sheet)
+		if err != nil || strings.Contains(string(stored), text) {
+			t.Fatalf("want no %q in %s, %v", text, stored, err)
+		}
+	}
+	sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{})
+	wantWithout(sheet, err, "private")
+	sheet, err = sheet.Answer(t.Context(), 4)
+	wantWithout(sheet, err, "555")
+	sheet, err = ReadRoster(t.Context(), []byte(file), either, sheet)
+	wantWithout(sheet, err, "555")
+	wantWithout(sheet, err, "private")
 }

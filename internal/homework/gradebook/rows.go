@@ -66,6 +66,12 @@ func (t table) classify(meter *budget.Meter, candidates []Candidate) (entries []
 			c[candidate.field()] = candidate.Column
 		}
 	}
+	unknownHeadings := map[field]string{}
+	for f, column := range c {
+		if heading := t.heading(column); heading != "" && !isHeading(heading) {
+			unknownHeadings[f] = heading
+		}
+	}
 	for i, row := range rows {
 		for _, column := range c {
 			meter.Spend(budget.Units(20 + 5*len(row.Cell(column))))
@@ -84,9 +90,9 @@ func (t table) classify(meter *budget.Meter, candidates []Candidate) (entries []
 		default:
 			if next := c.nextHeader(meter, row); next != nil {
 				c, e.skip = next, SkipHeader
-				for _, candidate := range candidates {
-					if column := slices.Index(row.Cells, candidate.Heading); candidate.Used && candidate.Heading != "" && column >= 0 {
-						c[candidate.field()] = column
+				for f, heading := range unknownHeadings {
+					if column := slices.Index(row.Cells, heading); column >= 0 {
+						c[f] = column
 					}
 				}
 			} else {
@@ -110,6 +116,9 @@ func (t table) classify(meter *budget.Meter, candidates []Candidate) (entries []
 		}
 		if err := meter.Err(); err != nil {
 			return nil, err
+		}
+		if e.skip == "" || e.skip == SkipNote && c.name(row) != "" { // a skipped student's text is stored too
+			e.row = withColumns(row, slices.Collect(maps.Values(c)))
 		}
 		entries = append(entries, e)
 	}

@@ -52,7 +52,7 @@ func ods(t testing.TB, rows string) string {
 // summary returns each person's first identifier, and then each skipped row.
 func summary(t *testing.T, file string) string {
 	t.Helper()
-	sheet, err := ReadRoster(t.Context(), []byte(file), either, Headings{})
+	sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{})
 	people, skipped := sheet.People, sheet.Skipped
 	if err != nil {
 		return err.Error()
@@ -175,7 +175,7 @@ func TestRostersStayWithinTheBudget(t *testing.T) {
 	for name, test := range costlyRosters(t) {
 		runtime.GC()
 		raw, ctx := []byte(test.file), &heapWatcher{Context: budget.With(t.Context(), budget.Request)}
-		sheet, err := ReadRoster(ctx, raw, either, Headings{})
+		sheet, err := ReadRoster(ctx, raw, either, Sheet{})
 		people := sheet.People
 		ctx.calls = 0
 		_ = ctx.Err() // a last sample
@@ -183,6 +183,11 @@ func TestRostersStayWithinTheBudget(t *testing.T) {
 		t.Logf("%s: %d MB, %d units, %v", name, peak, spent, err)
 		if peak > 200 || spent > budget.Request*11/10 {
 			t.Errorf("%s: %d MB and %d units", name, peak, spent)
+		}
+		if test.accepted {
+			if _, err := ReadRoster(budget.With(t.Context(), budget.Request), raw, either, sheet); err != nil {
+				t.Errorf("%s, uploaded again: %v", name, err)
+			}
 		}
 		if test.accepted && len(people) != MaxRoster || !test.accepted && !errors.As(err, new(*RosterError)) {
 			t.Errorf("%s: got %d people, %v", name, len(people), err)
@@ -206,7 +211,7 @@ func (c endsAfter) Err() error {
 func TestReadingStopsWhenCanceled(t *testing.T) {
 	for _, file := range []string{xlsx(t, strings.Repeat("<row/>", 100_000), ""), "ID\n" + strings.Repeat("1\n", 15_000)} {
 		ctx := endsAfter{budget.With(t.Context(), budget.Request), 200_000}
-		if _, err := ReadRoster(ctx, []byte(file), either, Headings{}); !errors.Is(err, context.Canceled) || budget.From(ctx).Spent() > 201_000 {
+		if _, err := ReadRoster(ctx, []byte(file), either, Sheet{}); !errors.Is(err, context.Canceled) || budget.From(ctx).Spent() > 201_000 {
 			t.Errorf("got %v after %d units", err, budget.From(ctx).Spent())
 		}
 	}
@@ -216,7 +221,7 @@ func BenchmarkCostlyRosters(b *testing.B) {
 	for name, test := range costlyRosters(b) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				_, _ = ReadRoster(budget.With(b.Context(), budget.Request), []byte(test.file), either, Headings{})
+				_, _ = ReadRoster(budget.With(b.Context(), budget.Request), []byte(test.file), either, Sheet{})
 			}
 		})
 	}

@@ -31,12 +31,13 @@ var moodleLabels = map[string]string{
 	"username": "ui.assignment.export.moodle.username",
 }
 
-// downloads lists the formats. It offers a Moodle file for each field that some student has.
+// downloads lists the formats. It offers a Moodle file for each field that some student has. Unlisted entries don't count as
+// missing students, because the file may have the same student under the roster's ID.
 func downloads(p *i18n.Printer, results *assignment.Results) []ui.Download {
 	grades := results.Grades()
 	all := []ui.Download{
 		{Label: p.T("ui.assignment.export.table"), Format: formatTable},
-		{Label: p.T("ui.assignment.export.canvas"), Format: formatCanvas, Missing: len(results.Rows) - len(grades)},
+		{Label: p.T("ui.assignment.export.canvas"), Format: formatCanvas},
 	}
 	for i, field := range gradebook.MoodleFields {
 		included := 0
@@ -46,7 +47,7 @@ func downloads(p *i18n.Printer, results *assignment.Results) []ui.Download {
 			}
 		}
 		if included > 0 || len(grades) == 0 && i == 0 {
-			all = append(all, ui.Download{Label: p.T(moodleLabels[field.Name]), Format: moodlePrefix + field.Name, Missing: len(results.Rows) - included})
+			all = append(all, ui.Download{Label: p.T(moodleLabels[field.Name]), Format: moodlePrefix + field.Name, Missing: len(grades) - included})
 		}
 	}
 	return all

@@ -76,7 +76,7 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignm
 	ctx := budget.With(r.Context(), budget.Request)
 	defer budget.From(ctx).AcquireIfLong(h.parsing)()
 	if noFile != nil && r.PostForm.Has("column") {
-		return answer(ctx, previous.Question, r.PostForm["column"])
+		return answer(ctx, a, previous, r.PostForm["column"])
 	}
 	if noFile != nil {
 		return gradebook.Sheet{}, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, noFile)
@@ -85,15 +85,18 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignm
 	if err != nil {
 		return gradebook.Sheet{}, err
 	}
-	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.InUse())
+	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous)
 	if err != nil { // the previous roster stays in force until a question is answered
-		sheet.People, sheet.Skipped = previous.People, previous.Skipped
+		previous.Question = sheet.Question
+		return previous, err
 	}
-	return sheet, err
+	assignment.Roster(sheet.People).KeepStudents(previous.People, a.Students)
+	return sheet, nil
 }
 
 // answer applies the teacher's choice of columns. Each value is a candidate's, or empty.
-func answer(ctx context.Context, q *gradebook.Question, values []string) (gradebook.Sheet, error) {
+func answer(ctx context.Context, a *assignment.Assignment, previous gradebook.Sheet, values []string) (gradebook.Sheet, error) {
+	q := previous.Question
 	outdated := &gradebook.RosterError{Fault: faultOutdated}
 	if q == nil {
 		return gradebook.Sheet{}, outdated
@@ -110,5 +113,11 @@ func answer(ctx context.Context, q *gradebook.Question, values []string) (gradeb
 			return gradebook.Sheet{}, outdated
 		}
 	}
-	return q.Answer(ctx, columns...)
+	sheet, err := previous.Answer(ctx, columns...)
+	// If the answer drops a column of addresses, they weren't the students' own, so nobody stays in a row because of one.
+	students := slices.DeleteFunc(slices.Clone(a.Students), func(s assignment.Student) bool {
+		return slices.ContainsFunc(previous.People, func(p gradebook.Person) bool { return p.Email == s.Identifier })
+	})
+	assignment.Roster(sheet.People).KeepStudents(previous.People, students)
+	return sheet, err
 }
