@@ -25,7 +25,8 @@ type Class struct {
 	shown     *student    // the student whose run everyone sees; nil for the teacher's run
 	story     *shownStory // nil unless the teacher presents one
 	ended     bool
-	unsaved   bool // the last write failed
+	expiry    expiry // set once the class has ended
+	unsaved   bool   // the last write failed
 	roster    *roster
 	questions *questions
 	conns     *connections
@@ -84,6 +85,7 @@ func (c *Class) End() {
 	if !c.ended {
 		showedStudent := c.shown != nil
 		c.ended, c.shown = true, nil
+		c.expiry = expiry{time.Now().Add(c.school.register.Retention()), !c.school.register.Durable()}
 		c.conns.notifyStudents() // before they are disconnected
 		detached = c.conns.switchRun(func(s *Seat) bool { return s.follows() && (showedStudent || s.student != nil) })
 		c.conns.notifyTeacherNow()
@@ -143,7 +145,8 @@ func (c *Class) showTeacher() {
 // view returns the state that frames are built from. It is valid while the caller holds c.mu.
 func (c *Class) view() view {
 	return view{
-		code: c.code, ended: c.ended, unsaved: c.unsaved, shown: c.shown, story: c.story, roster: c.roster, questions: c.questions,
+		code: c.code, ended: c.ended, expiry: c.expiry, unsaved: c.unsaved,
+		shown: c.shown, story: c.story, roster: c.roster, questions: c.questions,
 	}
 }
 

@@ -2,6 +2,7 @@ package classroom
 
 import (
 	"encoding/json"
+	"time"
 
 	"raftplayground/classroom/register"
 )
@@ -59,6 +60,13 @@ type teacherFrame struct {
 	Results   []questionFrame `json:"results,omitempty"` // of every question, once the class has ended
 	Unsaved   bool            `json:"unsaved,omitempty"`
 	Ended     bool            `json:"ended"`
+	expiry
+}
+
+// expiry says when the record of an ended class is deleted.
+type expiry struct {
+	Expires  time.Time `json:"expires,omitzero"`
+	InMemory bool      `json:"inMemory,omitempty"` // a restart deletes it earlier
 }
 
 // preparedFrame leaves out the right answer, because the teacher's page may be on a projector.
@@ -83,6 +91,7 @@ type rosterEntry struct {
 type view struct {
 	code      string
 	ended     bool
+	expiry    expiry
 	unsaved   bool
 	shown     *student
 	story     *shownStory
@@ -163,6 +172,7 @@ func (v view) forTeacher(joinURL string) teacherFrame {
 		f.Prepared = append(f.Prepared, preparedFrame{p.id, p.text, p.options, p.asked})
 	}
 	if v.ended {
+		f.expiry = v.expiry
 		for _, q := range v.questions.asked {
 			result := q.frame()
 			result.Counts = q.counts()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"raftplayground/classroom/register"
 	"raftplayground/session"
@@ -51,11 +52,18 @@ func (s *School) Records(id string) ([]*register.Class, error) {
 	return all, nil
 }
 
+// RecordExpiry returns when the latest of a session's Records expires, or the zero time if storage can't tell.
+func (s *School) RecordExpiry(id string) time.Time {
+	at, _ := s.register.Expiry(context.Background(), id)
+	return at
+}
+
 // FinalFrame returns the teacher's frame for the record of a class that has ended. url is where its students joined.
 func (s *School) FinalFrame(record *register.Class, url string) []byte {
 	c := newClass(s, record.Code, record.Follows)
 	c.restore(&register.Kept{Class: record})
 	c.ended = true
+	c.expiry = expiry{s.RecordExpiry(record.Follows), !s.register.Durable()}
 	v := c.view()
 	v.questions.close()
 	v.questions.hide()

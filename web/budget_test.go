@@ -142,6 +142,8 @@ var cheapRoutes = []string{
 	"GET /class/{code}/qr.svg",
 	"GET /class/{code}/s/{id}",
 	"GET /teach/{id}",
+	"GET /teach/{id}/keys",
+	"POST /teach/{id}/forget",
 	"GET /teach/{id}/ways",
 	"GET /teach/{id}/students.csv",
 	"POST /teach/{id}/here",

@@ -1,7 +1,9 @@
 package web
 
 import (
+	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -13,8 +15,9 @@ func (s *site) startInBrowser(browser *http.Client, path, form string) (key stri
 	s.t.Helper()
 	a := s.ask(browser, http.MethodPost, path, form, "Content-Type", formType, "Accept", "text/html")
 	key, ok := strings.CutPrefix(a.Header.Get("Location"), "/teach/")
-	if !ok {
-		s.t.Fatalf("POST %s: status %d", path, a.StatusCode)
+	key, showsCode := strings.CutSuffix(key, "?join")
+	if !ok || !showsCode {
+		s.t.Fatalf("POST %s: status %d, to %q", path, a.StatusCode, a.Header.Get("Location"))
 	}
 	s.browse(browser, "/teach/"+key)
 	return key
@@ -29,10 +32,13 @@ func TestAnEndedClassKeepsItsPageAndHidesItsKey(t *testing.T) {
 	cluster := s.ask(browser, http.MethodPost, "/new", "").Header.Get("Location")
 	key := s.startInBrowser(browser, cluster+"/class", "")
 	s.dismiss(key)
-	for _, path := range []string{teacherPath(key), "/teach/" + key, "/", cluster} {
+	for _, path := range []string{teacherPath(key), "/teach/" + key} {
 		if at, a := s.browse(browser, path); at != teacherPath(key) || a.StatusCode != http.StatusOK || strings.Contains(a.body, key) {
 			t.Errorf("%s leads to %s with status %d", path, at, a.StatusCode)
 		}
+	}
+	if at, _ := s.browse(browser, "/"); at != cluster {
+		t.Errorf("the home page leads to %s", at)
 	}
 	if at, a := s.browse(newBrowser(t), "/teach/"+key); at != teacherPath(key) || a.StatusCode != http.StatusOK {
 		t.Errorf("on another device, the private link leads to %s with status %d", at, a.StatusCode)
@@ -50,14 +56,59 @@ func TestAnEndedClassKeepsItsPageAndHidesItsKey(t *testing.T) {
 	}
 }
 
-func TestABookmarkOfAClusterThatTheClassLeftStillOpensIt(t *testing.T) {
+func TestAProjectedAddressNeverBecomesAKey(t *testing.T) {
 	s, browser := embedSite(t, Options{}), newBrowser(t)
-	cluster := "/s/" + s.create("").ID
-	key := s.startInBrowser(browser, cluster+"/class", "")
-	s.ask(browser, http.MethodPost, teacherPath(key)+"/new", "")
-	s.dismiss(key)
-	if at, _ := s.browse(browser, cluster); at != cluster {
-		t.Errorf("the bookmark leads to %s", at)
+	first := s.create(`{"lesson":"election"}`).ID
+	for _, command := range []string{`{"do":"speed","x":0.25}`, `{"do":"card","card":"card/1/0"}`} {
+		s.ask(nil, http.MethodPost, "/s/"+first+"/do", command)
+	}
+	key := s.startInBrowser(browser, "/s/"+first+"/class", "")
+	wantInState := func(text string) {
+		t.Helper()
+		if state := s.get("/teach/" + key + "/state").body; !strings.Contains(state, text) {
+			t.Errorf("the class's copy lacks %s: %s", text, state)
+		}
+	}
+	wantInState(`"speed":0.25`)
+	wantInState(`"card":"card/1/0"`)
+
+	second := s.create(`{"seed":4711}`).ID
+	s.ask(nil, http.MethodPost, "/s/"+second+"/do", `{"do":"pace"}`)
+	s.ask(browser, http.MethodPost, teacherPath(key)+"/here", "session="+second, "Content-Type", formType, "Accept", "text/html")
+	wantInState(`"seed":4711`)
+	wantInState(`"pace":true`)
+	for _, projected := range []string{first, second} {
+		if a := s.get("/teach/" + projected + "/students.csv"); a.StatusCode != http.StatusNotFound {
+			t.Errorf("a projected address opens the roster: %d", a.StatusCode)
+		}
+	}
+}
+
+func TestForgettingAClassLeavesOtherClassesAndTheServerAlone(t *testing.T) {
+	s, browser := embedSite(t, Options{}), newBrowser(t)
+	cookiesAt := func(path string) string {
+		page, _ := url.Parse(s.url + path)
+		return fmt.Sprint(browser.Jar.Cookies(page))
+	}
+	// A class that a program or an earlier version started can have the browser's playground as its key.
+	ended := strings.TrimPrefix(s.ask(browser, http.MethodPost, "/new", "").Header.Get("Location"), "/s/")
+	s.browse(browser, "/teach/"+ended)
+	s.dismiss(ended)
+	running := s.startInBrowser(browser, "/teach", "")
+	home, _ := url.Parse(s.url)
+	browser.Jar.SetCookies(home, []*http.Cookie{{Name: teachesCookie, Value: running, Path: "/"}}) // as its page does
+
+	for _, key := range []string{ended, running} {
+		if strings.Count(cookiesAt("/"), running) != 2 {
+			t.Errorf("the running class is forgotten too early: %s", cookiesAt("/"))
+		}
+		s.ask(browser, http.MethodPost, teacherPath(key)+"/forget", "")
+		if left := cookiesAt(teacherPath(key)) + cookiesAt("/teach/"+key); strings.Contains(left, key) {
+			t.Errorf("the cookies still have %s: %s", key, left)
+		}
+		if a := s.get("/teach/" + key + "/students.csv"); a.StatusCode != http.StatusOK {
+			t.Errorf("the private link no longer opens the roster: %d", a.StatusCode)
+		}
 	}
 }
 
@@ -93,7 +144,8 @@ func TestEndedClassesAreListedWithTheirRostersAfterARestart(t *testing.T) {
 	}
 
 	s = persistentSite(t, dir, new(journal.Memory))
-	if _, a := s.browse(newBrowser(t), "/teach/"+c.made.ID); !strings.Contains(a.body, teacherPath(c.made.ID)+"/students.csv") {
+	if _, a := s.browse(newBrowser(t), "/teach/"+c.made.ID); !strings.Contains(a.body, teacherPath(c.made.ID)+"/students.csv") ||
+		!strings.Contains(a.body, "The roster expires on") {
 		t.Errorf("without its cluster, the class's page has no roster: %d", a.StatusCode)
 	}
 }

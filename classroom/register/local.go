@@ -198,3 +198,5 @@ func (r *local) forget(name string) {
 		delete(r.classes, name)
 	}
 }
+
+func (r *local) retention() time.Duration { return r.keeps }

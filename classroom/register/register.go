@@ -43,6 +43,8 @@ type backend interface {
 	names(ctx context.Context) ([]string, error)
 	// now returns the register's clock: the total time for which servers have run with it.
 	now() time.Duration
+	// retention returns how long a class is stored after its last change, by that clock.
+	retention() time.Duration
 	// setAside handles a class that can't be decrypted.
 	setAside(name string, why error)
 	close()
@@ -135,6 +137,32 @@ func (r *Register) Find(ctx context.Context, id string) ([]Kept, error) {
 	}
 	slices.SortFunc(all, func(a, b Kept) int { return cmp.Or(a.Opened.Compare(b.Opened), cmp.Compare(a.Name, b.Name)) })
 	return all, nil
+}
+
+// Retention returns how long a class is stored after its last change.
+func (r *Register) Retention() time.Duration { return r.retention() }
+
+// Expiry returns when the last of a teacher's classes expires, if a server runs until then. It returns the zero time if there
+// is no such class.
+func (r *Register) Expiry(ctx context.Context, id string) (latest time.Time, err error) {
+	names, err := r.of(ctx, lockOf(id))
+	if err != nil {
+		return time.Time{}, err
+	}
+	for _, name := range names {
+		e, err := r.get(ctx, name)
+		if err != nil {
+			return time.Time{}, err
+		}
+		if e == nil {
+			continue
+		}
+		age := r.now() - e.Ran
+		if expiry := time.Now().Add(r.retention() - age); expiry.After(latest) {
+			latest = expiry
+		}
+	}
+	return latest, nil
 }
 
 // Of is Find without the error.

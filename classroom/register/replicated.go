@@ -281,3 +281,5 @@ func (r *replicated) close() {
 		r.log.Warn("failed to save the servers' uptime; classes may expire late", "error", err)
 	}
 }
+
+func (r *replicated) retention() time.Duration { return r.keeps }

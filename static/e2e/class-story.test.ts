@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { closeJoinDialog } from "./support/classroom";
 import { type Stage, suite } from "./support/suite";
 
 const test = suite();
@@ -27,6 +28,7 @@ async function present(page: Page, { program }: Stage): Promise<string> {
     .locator('.story-tile:has([href$="story=intro-two-leaders"])')
     .getByText(words("ui.share.story.present"))
     .click();
+  await closeJoinDialog(page);
   await caption(page).waitFor();
   return `${program.url}/class/${(await page.locator(".room .join b").innerText()).replace("-", "")}`;
 }

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { words } from "./support/catalogue";
-import { CODE, Classroom, STUDENT, TEACHER } from "./support/classroom";
+import { CODE, Classroom, classKey, closeJoinDialog, STUDENT, TEACHER } from "./support/classroom";
 import { Session } from "./support/playground";
 import { suite } from "./support/suite";
 
@@ -19,14 +19,16 @@ test("a class: joined by code and by link, followed, tried out, shown with conse
   // Of a lesson whose first goal is reached when somebody asks for votes.
   const made = await fetch(`${program.url}/api/sessions`, { method: "POST", body: JSON.stringify({ lesson: "election" }) });
   const { url } = (await made.json()) as { url: string };
-  const session = new Session(new URL(url, program.url).href);
-  await session.act({ do: "pause" });
-  const teacher = await visit(session.url);
-  teacher.drive(session);
+  const projected = new Session(new URL(url, program.url).href);
+  await projected.act({ do: "pause" });
+  const teacher = await visit(projected.url);
+  teacher.drive(projected);
   await teacher.paused();
   await teacher.page.locator("pg-player button.where").click();
   await teacher.page.getByRole("button", { name: words("ui.player.teach") }).click();
-  await teacher.page.waitForURL("**/teach/*");
+  await closeJoinDialog(teacher.page);
+  const session = new Session(`${program.url}/s/${await classKey(teacher.page)}`);
+  teacher.drive(session);
   const code = await teacher.page.locator(".room .join b").innerText();
   assert.match(code, /^\w{3}-\w{3}$/);
 

@@ -9,6 +9,7 @@ import type { AddressInfo } from "node:net";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { closeJoinDialog } from "./support/classroom";
 import { type Playground, Session } from "./support/playground";
 import { marked } from "./support/exercises";
 import { Learner } from "./support/learner";
@@ -212,6 +213,7 @@ test("a class comes along to whatever its teacher begins, or ends for a second o
   await second();
   await page.getByRole("button", { name: words("ui.class.second.instead") }).click();
   await page.waitForURL((url) => url.pathname.startsWith("/teach/") && url.pathname !== pathname);
+  await closeJoinDialog(page);
   await teacher.connection("open");
 });
 
@@ -396,7 +398,7 @@ async function taught({ visit }: Stage, url: string): Promise<Visit> {
 
 async function teach(teacher: Visit): Promise<void> {
   await beginClass(teacher.page);
-  await teacher.page.waitForURL("**/teach/*");
+  await closeJoinDialog(teacher.page);
   await teacher.connection("open");
 }
 

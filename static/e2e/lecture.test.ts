@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { classKey, closeJoinDialog } from "./support/classroom";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -199,4 +200,47 @@ test("a tab that was closed during a run reopens on the card that the run led to
   const code = (await page.locator(".join b").innerText()).replace("-", "");
   const student = await visit(`${program.url}/class/${code}`);
   for (const one of [page, student.page]) await one.locator('pg-player[data-spot="election card/1/0"]').waitFor();
+});
+
+test("a lecturer leaves nothing on a shared computer", async ({ program, visit }) => {
+  const teacher = await visit(program.url, {
+    viewport: { width: 1366, height: 768 },
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  const { page } = teacher;
+  await teacher.loaded();
+  const playground = page.url();
+  const stored = async (): Promise<string> => JSON.stringify(await page.context().storageState());
+  const forget = async (key: string): Promise<void> => {
+    assert.ok((await stored()).includes(key));
+    await page.getByRole("link", { name: words("ui.class.forget") }).click();
+    await page.locator("#forget .copy").click();
+    await page.getByText(words("ui.teaching.forget.copied")).waitFor();
+    assert.ok((await page.evaluate(() => navigator.clipboard.readText())).endsWith(key));
+    await page.locator("#forget .forget").click();
+    await page.getByText(words("ui.teaching.forget.done")).waitFor();
+    assert.ok(!(await stored()).includes(key), await stored());
+    assert.ok(await page.locator("#prepared").isHidden());
+  };
+
+  await teacher.fromSiteMenu("ui.class.teach.menu");
+  await closeJoinDialog(page);
+  const key = await classKey(page);
+  await page.request.post(`${page.url()}/do`, { data: { do: "crash", server: "S5" } });
+  await page.waitForFunction((id) => localStorage.getItem("pg-backups")?.includes(id), key);
+  for (const button of ["ui.class.large", "ui.class.end", "ui.class.end.sure"]) await teacher.button(button).click();
+  await page.getByText(/The roster expires on .*\d{4}/).waitFor();
+  await page.locator('html:not([data-type]) header .home[href="/"]').waitFor();
+  await forget(key);
+
+  const body = new URLSearchParams({ title: "Week 1", lesson: "election" });
+  const { url: results } = await fetch(`${program.url}/assignments`, { method: "POST", body });
+  await page.goto(results);
+  await forget(results.replace(/.*\//, ""));
+
+  await page.evaluate(() => localStorage.setItem("type", "large")); // as after a class that nobody ended
+  await page.goto(program.url);
+  await teacher.loaded();
+  assert.equal(page.url(), playground);
+  assert.equal(await page.locator("html").getAttribute("data-type"), null);
 });

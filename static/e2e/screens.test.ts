@@ -54,18 +54,10 @@ for (const lang of ["en", "zh"]) {
     }
   });
 
-  test(`nine ranges fit every screen, and follow the large text setting (${lang})`, async ({ visit, program }) => {
+  test(`nine ranges fit every screen (${lang})`, async ({ visit, program }) => {
     const { page } = await visit(`${program.url}/ranges?lang=${lang}`, calm);
     await page.locator(".moves .main").click();
     await page.locator("table.ranges .range").nth(8).waitFor();
     assert.deepEqual(await misfits(page, [".card .body", "table.ranges", ".moves .main", ".time"]), []);
-    await page.setViewportSize({ width: 1024, height: 768 });
-    const usual = await page.locator(".machine span").first().boundingBox();
-    await page.evaluate(() => localStorage.setItem("type", "large"));
-    await page.reload();
-    await page.waitForFunction(
-      (width) => (document.querySelector(".machine span")?.getBoundingClientRect().width ?? 0) > 1.3 * width,
-      usual?.width ?? Infinity,
-    );
   });
 }

@@ -9,6 +9,7 @@ import { en } from "../src/words/catalogue";
 import { translator } from "../src/words/i18n";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { closeJoinDialog } from "./support/classroom";
 import { toNextChapter } from "./support/figure";
 import { type Stage, suite } from "./support/suite";
 
@@ -171,6 +172,7 @@ test("a story shown to a class starts at its first chapter, and the teacher move
     .locator("pg-share")
     .getByRole("button", { name: words("ui.share.story.present") })
     .click();
+  await closeJoinDialog(page);
   const teacher = page.frameLocator(".class-story iframe");
   await teacher.locator(caption, { hasText: "smallest possible majority" }).waitFor();
 
@@ -239,6 +241,7 @@ test("Teach's figures can be downloaded, embedded and shown, and a question leav
 
   const teacher = page.frameLocator(".class-story iframe");
   await choose("A forgotten vote", "Show to a class");
+  await closeJoinDialog(page);
   await teacher.locator(caption).waitFor();
   const code = (await page.locator(".room .join b").innerText()).replace("-", "");
   const { page: phone } = await stage.visit(urlOf(stage, "/lessons"), {

@@ -2,7 +2,6 @@
 
 import { html, render } from "lit-html";
 
-import { showKept } from "./browser/large-type";
 import { give } from "./browser/polyfills";
 import { keep, reloadAfterUpgrade, takeKept } from "./browser/upgrade";
 import { type Boot, replay } from "./ranges/api";
@@ -45,7 +44,6 @@ async function start(): Promise<void> {
   voiceCards(words);
 }
 
-showKept();
 if (!("popover" in HTMLElement.prototype)) await give();
 reloadAfterUpgrade(import.meta.url);
 await start();

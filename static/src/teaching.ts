@@ -2,20 +2,30 @@
 
 import { deleteVersion, savedVersions, type Version } from "./class/figures";
 import { storedLinks } from "./lesson/enrollments";
+import { openLinkedForgetDialog } from "./views/class/forget-dialog";
 
 const section = document.querySelector("#prepared") as HTMLElement;
 
-function assignmentButtons(): HTMLElement[] {
+function assignmentRows(): HTMLElement[] {
+  const teacherSlot = "teacher ";
   return Object.entries(storedLinks())
-    .filter(([slot]) => slot.startsWith("teacher "))
+    .filter(([slot]) => slot.startsWith(teacherSlot))
     .reverse()
-    .map(([, { label, href }]) =>
-      Object.assign(document.createElement("button"), {
+    .map(([slot, { label, href }]) => {
+      const open = Object.assign(document.createElement("button"), {
         className: "chip",
         textContent: label,
         onclick: () => location.assign(href),
-      }),
-    );
+      });
+      const forget = Object.assign(document.createElement("a"), {
+        className: "chip",
+        textContent: section.querySelector<HTMLElement>(".assignments")?.dataset["forgetLabel"],
+        href: `#forget-assignment=${slot.slice(teacherSlot.length)}`,
+      });
+      const row = Object.assign(document.createElement("div"), { className: "taught" });
+      row.append(open, forget);
+      return row;
+    });
 }
 
 /** A copy of the original's tile, whose choices lead to the edited story. */
@@ -53,7 +63,7 @@ function fill(selector: string, items: readonly HTMLElement[]): void {
 }
 
 function show(): void {
-  fill(".assignments", assignmentButtons());
+  fill(".assignments", assignmentRows());
   fill(".tiles", savedVersions().flatMap(tileOf));
   section.hidden = section.querySelector("button, .taught") === null;
 }
@@ -66,5 +76,7 @@ for (const roster of section.querySelectorAll<HTMLAnchorElement>(".taught [downl
   roster.search = `zone=${-new Date().getTimezoneOffset()}`;
 
 show();
+void openLinkedForgetDialog();
+addEventListener("hashchange", openLinkedForgetDialog);
 // The Back button can restore the page as it was before an edit.
 addEventListener("pageshow", ({ persisted }) => persisted && show());

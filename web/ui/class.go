@@ -26,11 +26,12 @@ type TaughtClass struct {
 	Opened   time.Time
 	Students int
 	Ended    bool
+	Expires  time.Time // when the roster of an ended class is deleted; zero if unknown
 }
 
 type taughtKey struct{}
 
-// WithTaughtClasses returns a context in which the Teach page lists these classes.
+// WithTaughtClasses returns a context in which the Teach page and RosterOnlyPage describe these classes.
 func WithTaughtClasses(ctx context.Context, classes []TaughtClass) context.Context {
 	return context.WithValue(ctx, taughtKey{}, classes)
 }
@@ -48,6 +49,11 @@ func earlierClasses(ctx context.Context, running *ClassWay) (earlier []TaughtCla
 
 // RosterOnlyPage returns the page of an ended class whose cluster is gone. page is its path.
 func RosterOnlyPage(p *i18n.Printer, page string) templ.Component { return rosterOnly(p, page) }
+
+// forgetFragment opens the Teach page's dialog for the class at a path: see static/src/views/class/forget-dialog.ts.
+func forgetFragment(page string) string {
+	return "#forget-class=" + strings.TrimPrefix(page, "/teach/")
+}
 
 // spokenCode formats a class's code for reading aloud.
 func spokenCode(code string) string {

@@ -22,9 +22,6 @@ type BackLinks struct {
 
 // For is an httpx.ClassLink. Pages work without the link, so it returns nil if the lookup fails.
 func (b *BackLinks) For(r *http.Request, controlled *session.Session) *ui.ClassWay {
-	if b.endedIn(r, controlled) { // the session's page then redirects to the class's
-		return &ui.ClassWay{Page: httpx.TeacherPath(controlled.ID()), Teaches: true}
-	}
 	link, _ := b.find(r, controlled)
 	return link
 }

@@ -4,14 +4,12 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/classroom"
 	"raftplayground/classroom/register"
 	"raftplayground/internal/web/httpx"
-	"raftplayground/internal/web/sessions"
 	"raftplayground/internal/web/streams"
 	"raftplayground/session"
 	"raftplayground/web/ui"
@@ -30,23 +28,6 @@ func endedRecord(school *classroom.School, id string) (*register.Class, error) {
 		return nil, err
 	}
 	return records[len(records)-1], nil
-}
-
-// withUnusedKey returns a copy of the session if a browser has already held a class in it. That gives the next class a key and a
-// code of its own. Programs keep their session, because they go on using its ID.
-func (h *Handlers) withUnusedKey(r *http.Request, s *session.Session) (*session.Session, error) {
-	if !strings.Contains(r.Header.Get("Accept"), "text/html") {
-		return s, nil
-	}
-	ended, err := endedRecord(h.deps.School, s.ID())
-	if ended == nil {
-		return s, err
-	}
-	request, err := s.Fork(r.Context())
-	if err != nil {
-		return nil, err
-	}
-	return h.createForClass(r, request)
 }
 
 // streamEnded streams the last session of a class that has ended, along with the class's final frame.
@@ -75,17 +56,8 @@ func (h *Handlers) renderWithoutCluster(w http.ResponseWriter, r *http.Request, 
 		return lost
 	}
 	h.deps.Site.RememberTaught(w, r, key)
+	r = r.WithContext(ui.WithTaughtClasses(r.Context(), []ui.TaughtClass{h.BackLinks.describe(key, ended)}))
 	return h.deps.Site.Render(w, r, http.StatusOK, ui.RosterOnlyPage(httpx.Printer(r), r.URL.Path))
-}
-
-// endedIn reports whether a browser is opening the cluster of a class that it has ended. A cluster that the class left earlier
-// isn't on the class's page, so it counts only if the home page leads there.
-func (b *BackLinks) endedIn(r *http.Request, s *session.Session) bool {
-	if s == nil || !httpx.IsPageLoad(r) || !slices.Contains(httpx.TaughtKeys(r), s.ID()) {
-		return false
-	}
-	ended, _ := endedRecord(b.school, s.ID())
-	return ended != nil && (ended.Follows == s.ID() || sessions.CurrentID(r) == s.ID())
 }
 
 // Taught returns the browser's classes whose records are still stored, newest first.
@@ -95,11 +67,18 @@ func (b *BackLinks) Taught(r *http.Request) (classes []ui.TaughtClass) {
 		if err != nil { // the Teach page is useful without the list
 			continue
 		}
-		last := records[len(records)-1]
-		classes = append(classes, ui.TaughtClass{
-			Page: httpx.TeacherPath(key), Code: last.Code, Opened: last.Opened, Students: len(last.Students), Ended: last.Over,
-		})
+		classes = append(classes, b.describe(key, records[len(records)-1]))
 	}
 	slices.SortFunc(classes, func(a, b ui.TaughtClass) int { return b.Opened.Compare(a.Opened) })
 	return classes
+}
+
+func (b *BackLinks) describe(key string, record *register.Class) ui.TaughtClass {
+	class := ui.TaughtClass{
+		Page: httpx.TeacherPath(key), Code: record.Code, Opened: record.Opened, Students: len(record.Students), Ended: record.Over,
+	}
+	if record.Over {
+		class.Expires = b.school.RecordExpiry(key)
+	}
+	return class
 }

@@ -42,42 +42,48 @@ func (h *Handlers) Start(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.Open(w, r, s)
+	return h.start(w, r, s, func() (*session.Session, error) { return s, nil })
 }
 
-// createForClass creates a session whose ID will be a key. It doesn't become the browser's playground, which has its ID in the URL.
-func (h *Handlers) createForClass(r *http.Request, request session.Request) (*session.Session, error) {
-	request.Context, request.Address = r.Context(), httpx.ClientIP(r)
-	return h.deps.Sessions.Create(request)
-}
-
-// Open starts a class in a session. If the teacher already has a class in another session, it first asks what to do.
+// Open starts a class with the cluster of an existing session.
 func (h *Handlers) Open(w http.ResponseWriter, r *http.Request, s *session.Session) error {
+	return h.start(w, r, s, func() (*session.Session, error) { return h.sessionForClass(r, s) })
+}
+
+// start starts a class with a cluster, in the session that forClass returns. If the teacher already has a class in another
+// session, it first asks what to do.
+func (h *Handlers) start(w http.ResponseWriter, r *http.Request, cluster *session.Session, forClass func() (*session.Session, error)) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
-	existing, err := h.BackLinks.find(r, s)
+	existing, err := h.BackLinks.find(r, cluster)
 	if err != nil {
 		return err
 	}
-	if existing != nil && existing.Bring != "" {
-		if r.PostForm.Get("instead") == "" {
-			w.Header().Set("Cache-Control", "no-store")
-			return h.deps.Site.Render(w, r, http.StatusOK, ui.SecondClassPage(httpx.Printer(r), existing))
-		}
+	hasOther := existing != nil && existing.Bring != ""
+	if hasOther && r.PostForm.Get("instead") == "" {
+		w.Header().Set("Cache-Control", "no-store")
+		return h.deps.Site.Render(w, r, http.StatusOK, ui.SecondClassPage(httpx.Printer(r), existing))
+	}
+	s, err := forClass()
+	if err != nil {
+		return err
+	}
+	if hasOther {
 		if err := h.BackLinks.endTaught(r); err != nil {
 			return err
 		}
-	}
-	if s, err = h.withUnusedKey(r, s); err != nil {
-		return err
 	}
 	c, err := h.deps.School.Open(r.Context(), s.ID())
 	if err != nil {
 		return err
 	}
 	h.Find.attempts.allow(httpx.ClientIP(r), c.Code())
-	return h.deps.Site.Redirect(w, r, "/teach/"+s.ID())
+	page := "/teach/" + s.ID()
+	if isFromBrowser(r) {
+		page += "?join" // opens the join dialog; the fragment may already name a story
+	}
+	return h.deps.Site.Redirect(w, r, page)
 }
 
 // Create is the API version of Open.
@@ -179,14 +185,21 @@ func (h *Handlers) moveToNew(w http.ResponseWriter, r *http.Request, request ses
 	return h.redirectTeacher(w, r)
 }
 
-// MoveToSession moves the class to a session that the teacher opened outside of it.
+// MoveToSession moves the class to a cluster that the teacher opened outside of it.
 func (h *Handlers) MoveToSession(w http.ResponseWriter, r *http.Request) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
 	c, err := h.Find.ByTeacher(r)
+	if err != nil {
+		return err
+	}
+	s, err := h.deps.Sessions.BringFrom(httpx.ClientIP(r), r.PostForm.Get("session"))
 	if err == nil {
-		err = c.MoveTo(r.Context(), r.PostForm.Get("session"))
+		s, err = h.sessionForClass(r, s)
+	}
+	if err == nil {
+		err = c.MoveTo(r.Context(), s.ID())
 	}
 	if errors.Is(err, classroom.ErrTaught) {
 		return fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)

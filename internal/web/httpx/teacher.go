@@ -48,3 +48,28 @@ func (s *Site) RememberTaught(w http.ResponseWriter, r *http.Request, key string
 	keys := append([]string{key}, others[:min(len(others), maxTaught-1)]...)
 	s.SetCookie(w, r, TaughtCookie, strings.Join(keys, "."), taughtAge)
 }
+
+// ForgetTaught removes the keys of a class from all of the browser's cookies.
+func (s *Site) ForgetTaught(w http.ResponseWriter, r *http.Request, keys []string) {
+	const expired = -time.Second
+	isForgotten := func(key string) bool { return slices.Contains(keys, key) }
+	for _, key := range keys {
+		// A class can have hundreds of keys, and proxies limit the size of headers.
+		if name := session.NameByID(key); TeacherKey(r, name) != "" {
+			for _, path := range []string{"/teach/" + name, "/teach/" + key} {
+				http.SetCookie(w, &http.Cookie{Name: TeachesCookie, Path: s.Path(path), MaxAge: -1})
+			}
+		}
+	}
+	for _, name := range []string{TeachesCookie, SessionCookie} {
+		// Browsers send the cookie for the whole site last.
+		if sent := r.CookiesNamed(name); len(sent) > 0 && isForgotten(sent[len(sent)-1].Value) {
+			s.SetCookie(w, r, name, "", expired)
+		}
+	}
+	if others := slices.DeleteFunc(TaughtKeys(r), isForgotten); len(others) > 0 {
+		s.SetCookie(w, r, TaughtCookie, strings.Join(others, "."), taughtAge)
+	} else {
+		s.SetCookie(w, r, TaughtCookie, "", expired)
+	}
+}

@@ -132,3 +132,15 @@ function between(verbs: readonly string[], first: string): void {
   };
   Object.assign(window, { said, tell: (data: string) => line?.dispatchEvent(new MessageEvent("message", { data })) });
 }
+
+/** Waits for the dialog with which a new class begins, and closes it as a remote does. */
+export async function closeJoinDialog(page: Page): Promise<void> {
+  await page.locator("pg-class-code dialog[open] .code").waitFor();
+  await page.keyboard.press("PageDown");
+  await page.locator("pg-class-code .code").waitFor({ state: "detached" });
+}
+
+/** Returns the key of the class on a teacher's page. */
+export function classKey(page: Page): Promise<string> {
+  return page.evaluate(() => /playground_teaches=(\w+)/.exec(document.cookie)?.[1] ?? "");
+}

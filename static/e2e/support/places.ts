@@ -258,6 +258,13 @@ export const places: readonly Place[] = [
     open: steps(click("#prepared summary"), shows(".taught")),
     within: "#prepared details",
   },
+  {
+    name: "dialog that forgets a class",
+    route: "/teaching",
+    after: "/teach/{ended}",
+    open: steps(click("#prepared summary"), click('.taught [href^="#forget"]'), shows("dialog[open]")),
+    ...modal,
+  },
   { name: "roster with an open question", route: "{undecided}", open: click('a[href="#roster-columns"]') },
   {
     name: "dialog client, workload",

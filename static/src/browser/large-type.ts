@@ -1,8 +1,14 @@
 // Large type, for a projector: chosen like the theme, and kept in this browser. What makes it large is a style of its own.
 
+import { here } from "../wire/address";
 import { recall, remember } from "./storage";
 
 const place = "type";
+
+/** Large text can hide the site's header, so it outlasts a page only where the class's bar can turn it off. */
+function hasButton(): boolean {
+  return here().startsWith("/teach/");
+}
 
 export function isLarge(): boolean {
   return document.documentElement.dataset["type"] === "large";
@@ -35,12 +41,12 @@ export function showLarge(on: boolean): void {
     showScale();
     addEventListener("resize", showScale);
   }
-  remember(place, on ? "large" : "");
+  if (hasButton()) remember(place, on ? "large" : "");
 }
 
 /** showKept shows it where it was chosen before. */
 export function showKept(): void {
-  if (recall(place) === "large") showLarge(true);
+  if (hasButton() && recall(place) === "large") showLarge(true);
 }
 
 /** The style lies beside the page's own. */

@@ -22,3 +22,9 @@ export function keepWithin(isOn: () => boolean): void {
   // Before a browser follows a link, opens it elsewhere or copies its address.
   for (const kind of ["click", "auxclick", "contextmenu"]) document.addEventListener(kind, follow, { capture: true });
 }
+
+/** During a class, the logo leads to it, and the header's other links open new tabs. This undoes both. */
+export function releaseHeader(): void {
+  document.querySelector("header.bar .home")?.setAttribute("href", address("/"));
+  for (const link of document.querySelectorAll("header.bar a[target]")) link.removeAttribute("target");
+}

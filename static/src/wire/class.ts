@@ -29,7 +29,7 @@ const prepared = record({ id: number, text, options: list(text), asked: flag });
 export type Prepared = Of<typeof prepared>;
 
 /** shown is the teacher's own cluster, "teacher", or the id of the pupil whose it is. */
-const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { story, question, prepared: list(prepared), results: list(question), unsaved: flag });
+const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { story, question, prepared: list(prepared), results: list(question), unsaved: flag, expires: text, inMemory: flag });
 export type Teacher = Of<typeof teacher>;
 
 export type Room = Student | Teacher;

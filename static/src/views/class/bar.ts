@@ -7,6 +7,7 @@ import type { TemplateResult } from "lit-html";
 import { isLarge } from "../../browser/large-type";
 import { post } from "../../browser/post";
 import { recall, remember } from "../../browser/storage";
+import { releaseHeader } from "../../class/course-links";
 import { codeShown, longestName, nameOf } from "../../class/names";
 import { news } from "../../class/news";
 import type { News } from "../../class/news";
@@ -19,7 +20,7 @@ import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { View } from "../view";
 import { CardPoll } from "./card-poll";
-import { PrivateLink } from "./private-link";
+import { forgetButton, PrivateLink } from "./private-link";
 import { answerHint, inReadersLanguage, resultChip } from "./results";
 import { ClassStory, showsStory } from "./story";
 
@@ -63,6 +64,7 @@ export class ClassBar extends View {
   #ignoredMoves = 0;
   /** Whether ending the class was asked for once. */
   #ending = false;
+  #hasEnded = false;
 
   constructor() {
     super();
@@ -96,9 +98,14 @@ export class ClassBar extends View {
     const { room } = model;
     this.cardPoll.follow(model);
     this.#story.drawn(model);
-    // A class that was started from the Teach page begins with its QR code.
-    if (room?.role === "teacher" && location.hash === "#join") {
-      history.replaceState(history.state, "", location.pathname + location.search);
+    if (room?.role === "teacher" && room.ended && !this.#hasEnded) {
+      this.#hasEnded = true;
+      releaseHeader();
+      if (isLarge()) setTimeout(() => this.#turn()); // its button has left with the class
+    }
+    // A new class begins with its QR code.
+    if (room?.role === "teacher" && new URLSearchParams(location.search).has("join")) {
+      history.replaceState(history.state, "", location.pathname + location.hash);
       setTimeout(() => this.raise({ kind: "dialog", dialog: "class-code" }));
     }
     // A story lets the bar grow, so the question may be out of sight when the story stops.
@@ -136,15 +143,16 @@ export class ClassBar extends View {
    * End class, where a double click would hit it.
    */
   #ended(room: Teacher, { lesson, words: { t } }: Model): TemplateResult {
-    const again = (): void => (lesson ? post(address("/teach#join"), { lesson: lesson.name }) : post(address(`${here()}/new?class=next#join`)));
+    const again = (): void => (lesson ? post(address("/teach"), { lesson: lesson.name }) : post(address(`${here()}/new?class=next`)));
     return html`
       <div class="strip">
         <strong>${t("ui.class.over")}</strong>
         ${chip({ label: t("ui.class.over.students"), look: "small", press: () => this.raise({ kind: "dialog", dialog: "class-roster" }) })}
         ${studentsLink(t)}
         ${chip({ label: t("ui.class.over.again"), look: "small", press: again })}
+        ${forgetButton(t)}
       </div>
-      <p class="strip"><span>${t("ui.class.link.keep")}</span>${this.#link.view(room, t)}</p>
+      <p class="strip"><span>${expiry(room, t)} ${t("ui.class.link.keep")}</span>${this.#link.view(room, t)}</p>
     `;
   }
 
@@ -333,6 +341,12 @@ export class ClassBar extends View {
   #send(command: ClassCommand): void {
     this.raise({ kind: "class", command });
   }
+}
+
+function expiry({ expires, inMemory }: Teacher, t: Model["words"]["t"]): string {
+  if (expires === undefined) return "";
+  const date = new Date(expires).toLocaleString(document.documentElement.lang, { dateStyle: "medium", timeStyle: "short" });
+  return t(inMemory ? "ui.class.expires.memory" : "ui.class.expires", { date });
 }
 
 /** Changes when a question is asked, closed or marked. */

@@ -1,4 +1,4 @@
-// The button that copies a class's private link. The link must never appear on the projector.
+// The buttons that copy and forget a class's private link. The link must never appear on the projector.
 
 import type { TemplateResult } from "lit-html";
 import { html } from "lit-html";
@@ -7,11 +7,18 @@ import { copy } from "../../browser/clipboard";
 import { privatePath } from "../../class/identity";
 import { address, here } from "../../wire/address";
 import type { Teacher } from "../../wire/class";
+import { withOwnOrigin } from "../../wire/origin";
 import type { Key, Translator } from "../../words/i18n";
 import { chip } from "../shared/button";
 
 /** The page has just arrived with its cookie, which may be cleared later. */
 const path = privatePath(here());
+
+/** Leads to the Teach page, because a class's own page keeps storing its key. */
+export function forgetButton(t: Translator["t"]): TemplateResult {
+  const href = address(`/teaching#forget-class=${here().split("/")[2]}`);
+  return html`<a class="chip small" href=${href}>${t("ui.class.forget")}</a>`;
+}
 
 export class PrivateLink {
   status: Key | undefined;
@@ -35,7 +42,7 @@ export class PrivateLink {
     if (field === null || path === undefined) this.status = "ui.class.link.lost";
     else {
       // Another device can't reach this computer as localhost, but it can reach the students' URL.
-      field.value = new URL(address(path), url).href;
+      field.value = new URL(address(path), withOwnOrigin(url)).href;
       this.status = (await copy(field.value, field)) ? "ui.class.link.copied" : "ui.class.link.selected";
     }
     this.#redraw();

@@ -12,7 +12,7 @@ import { Dialog } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { asked, studentsLink } from "./bar";
-import { PrivateLink } from "./private-link";
+import { forgetButton, PrivateLink } from "./private-link";
 import { barRow, inReadersLanguage } from "./results";
 
 export class RosterDialog extends Dialog {
@@ -50,7 +50,7 @@ export class RosterDialog extends Dialog {
       <p class="hint" role="status">
         ${t("ui.class.found", { n: found })} ${found > mostListed ? t("ui.class.more", { most: mostListed }) : nothing}
       </p>
-      <p>${studentsLink(t)} ${this.#link.view(room, t)}</p>
+      <p>${studentsLink(t)} ${forgetButton(t)} ${this.#link.view(room, t)}</p>
       ${results(room, model)}
     `;
   }
