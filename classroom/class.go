@@ -66,7 +66,9 @@ func (c *Class) Knows(token string) bool {
 // session.Manager.Find, or with ErrNoClass if the class has ended.
 func (c *Class) Shown() (found *session.Session, own bool, err error) {
 	c.mu.Lock()
-	id, own, ended := c.teacher, c.shown == nil, c.ended
+	id := c.teacher
+	own = c.shown == nil
+	ended := c.ended
 	if !own {
 		id = c.shown.session
 	}

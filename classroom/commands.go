@@ -276,7 +276,8 @@ func (c *Class) pauseForQuestion(ctx context.Context, cmd command) (q *question,
 		return nil, refusal
 	}
 	if q.kind == kindPrediction {
-		if q, refusal = lessonQuestion(ctx, teacher, state); refusal != nil {
+		q, refusal = lessonQuestion(ctx, teacher, state)
+		if refusal != nil {
 			return nil, refusal
 		}
 	}

@@ -71,11 +71,13 @@ func (r *questionRequest) parse(servers []string) (*question, error) {
 			return nil, fmt.Errorf(`a "prediction" question comes from the lesson and can't have its own text`)
 		}
 	case kindText:
-		if q.text = usertext.Line(r.Text, maxQuestion); q.text == "" {
+		q.text = usertext.Line(r.Text, maxQuestion)
+		if q.text == "" {
 			return nil, fmt.Errorf(`"text" is empty; enter the question`)
 		}
 		for i, o := range r.Options {
-			if o = usertext.Line(o, maxOption); o == "" {
+			o = usertext.Line(o, maxOption)
+			if o == "" {
 				continue
 			}
 			if r.Right != nil && *r.Right == i {

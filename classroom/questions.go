@@ -44,7 +44,9 @@ func (qs *questions) current() *question {
 func (qs *questions) ask(q *question) {
 	qs.close()
 	qs.lastID++
-	q.id, q.open, q.answers = qs.lastID, true, map[string]int{}
+	q.id = qs.lastID
+	q.open = true
+	q.answers = map[string]int{}
 	if i := slices.IndexFunc(qs.asked, func(old *question) bool {
 		return old.interrupted && reflect.DeepEqual(old.prediction, q.prediction)
 	}); i >= 0 {

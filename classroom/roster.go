@@ -126,7 +126,11 @@ func (r *roster) restore(from *register.Class) {
 	r.lastID = from.Joined
 	for _, stored := range from.Students {
 		s := newStudent(stored.ID)
-		s.token, s.name, s.session, s.agreed, s.attended = stored.Token, stored.Name, stored.Session, stored.Agreed, stored.Here
+		s.token = stored.Token
+		s.name = stored.Name
+		s.session = stored.Session
+		s.agreed = stored.Agreed
+		s.attended = stored.Here
 		for _, g := range stored.Goals {
 			s.reach(g.Lesson, g.Step, g.Goal)
 		}

@@ -54,7 +54,9 @@ type pendingWrite struct {
 
 // restore makes the persister continue a stored record. Call it before any other method.
 func (p *persister) restore(r *register.Kept) {
-	p.name, p.opened, p.sessions = r.Name, r.Opened, r.Teacher
+	p.name = r.Name
+	p.opened = r.Opened
+	p.sessions = r.Teacher
 }
 
 func (p *persister) addSession(id string) {

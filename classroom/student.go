@@ -75,7 +75,8 @@ func (s *student) reach(lesson, step, goal string) bool {
 }
 
 func (s *student) connect() {
-	if s.connections++; s.connections == 1 {
+	s.connections++
+	if s.connections == 1 {
 		s.since = time.Now()
 	}
 }

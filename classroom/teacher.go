@@ -55,7 +55,9 @@ func (c *Class) switchSession(ctx context.Context, to *session.Session) error {
 		q.interrupted = q.prediction != nil
 		c.conns.notifyAll()
 	}
-	c.teacher, c.shown, c.story = to.ID(), nil, nil
+	c.teacher = to.ID()
+	c.shown = nil
+	c.story = nil
 	c.persister.addSession(to.ID())
 	c.roster.noteMove()
 	c.conns.switchRun((*Seat).follows)

@@ -71,7 +71,9 @@ func (s objects) list(ctx context.Context) (map[string]object, error) {
 	all := map[string]object{}
 	err := leaderread.Each(ctx, s.js, objectStream, infoSubjects+">", func(m *jetstream.RawStreamMsg) error {
 		o, err := objectOf(m)
-		if all[o.Name] = o; !o.exists() {
+		if o.exists() {
+			all[o.Name] = o
+		} else {
 			delete(all, o.Name)
 		}
 		return err
@@ -148,7 +150,10 @@ func (s objects) put(ctx context.Context, meta jetstream.ObjectMeta, data []byte
 func (s objects) remove(ctx context.Context, o object) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, natsconn.Patience)
 	defer cancel()
-	o.Deleted, o.Size, o.Chunks, o.Digest = true, 0, 0, ""
+	o.Deleted = true
+	o.Size = 0
+	o.Chunks = 0
+	o.Digest = ""
 	switch err := s.describe(ctx, o.ObjectInfo, o.seq); {
 	case errors.Is(err, natsconn.ErrAgain):
 		return false, nil

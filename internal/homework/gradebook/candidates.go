@@ -101,7 +101,8 @@ func (t table) suffices(entered Entered) bool {
 		return slices.ContainsFunc(identifierFields, func(f field) bool {
 			cell := t.named.cell(row, f)
 			isEmail := kindOf(cell) == email
-			return cell != "" && (isEmail || f != email) && entered.allows(isEmail) && !isHeading(cell)
+			isMisplaced := f == email && !isEmail
+			return cell != "" && !isMisplaced && entered.allows(isEmail) && !isHeading(cell)
 		})
 	})
 }
@@ -249,14 +250,18 @@ func looksLikeIdentifier(cell string) bool {
 
 // identifiesBy reports whether most students have a value of this kind in the column, and hardly any two have the same.
 func (c columns) identifiesBy(meter *budget.Meter, f field, column int, rows []spreadsheet.Row) bool {
-	students, having, values := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	students := map[string]bool{}
+	having := map[string]bool{}
+	values := map[string]bool{}
 	for _, row := range rows {
 		student := cmp.Or(c.cell(row, email), c.cell(row, studentID), c.cell(row, login), c.cell(row, canvasID), c.name(row), strconv.Itoa(row.Number))
 		cell := row.Cell(column)
-		if meter.Spend(1); len(cell) > MaxIdentifier {
+		meter.Spend(1)
+		if len(cell) > MaxIdentifier {
 			continue
 		}
-		if students[student] = true; kindOf(cell) != f {
+		students[student] = true
+		if kindOf(cell) != f {
 			continue
 		}
 		meter.Spend(budget.Units(20 + 5*len(cell)))

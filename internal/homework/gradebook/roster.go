@@ -163,7 +163,9 @@ func (t table) read(meter *budget.Meter, entered Entered, previous Sheet) (sheet
 	for i, attempt := range attempts {
 		next, failure := t.readWith(meter, attempt)
 		if i == 0 || failure == nil {
-			sheet, candidates, err = next, attempt, failure
+			sheet = next
+			candidates = attempt
+			err = failure
 		}
 		if failure == nil {
 			break
@@ -171,7 +173,9 @@ func (t table) read(meter *budget.Meter, entered Entered, previous Sheet) (sheet
 	}
 	if more := withIssued(candidates); !slices.Equal(more, candidates) {
 		if next, failure := t.readWith(meter, more); failure == nil {
-			sheet, candidates, err = next, more, nil
+			sheet = next
+			candidates = more
+			err = nil
 		}
 	}
 	if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultColumns && len(candidates) > 0 {

@@ -226,11 +226,13 @@ type knownIDs struct {
 }
 
 func (k *knownIDs) add(p Person) {
-	if k.students++; k.shapes == nil {
+	k.students++
+	if k.shapes == nil {
 		k.shapes = map[string]bool{}
 	}
 	for _, id := range p.Identifiers() {
-		switch k.shapes[shapeOf(id)] = true; {
+		k.shapes[shapeOf(id)] = true
+		switch {
 		case isNumber(id):
 			k.shortestNumber = min(len(id), cmp.Or(k.shortestNumber, len(id)))
 		case !IsEmail(id):

@@ -57,7 +57,9 @@ func (h *Handlers) Attempts(w http.ResponseWriter, r *http.Request, a *assignmen
 		return err
 	}
 	lang := "?lang=" + d.Printer.Lang()
-	d.back, d.backLabel, d.grantPath = entryPath(r)+lang, p.Name, entryPath(r)+"/grant"+lang
+	d.back = entryPath(r) + lang
+	d.backLabel = p.Name
+	d.grantPath = entryPath(r) + "/grant" + lang
 	return h.site.Render(w, r, http.StatusOK, attemptsPage(d))
 }
 

@@ -65,7 +65,9 @@ func (h *Handlers) Rename(w http.ResponseWriter, r *http.Request, a *assignment.
 		if err != nil {
 			return err
 		}
-		d.Name, d.Identifier, d.Error = r.PostForm.Get("name"), r.PostForm.Get("identifier"), invalid
+		d.Name = r.PostForm.Get("name")
+		d.Identifier = r.PostForm.Get("identifier")
+		d.Error = invalid
 		return h.site.Render(w, r, statusOf(invalid), ui.StudentResultPage(d))
 	}
 	if err := h.store.Rename(r.Context(), a, studentOf(r), name, identifier); err != nil {
@@ -82,7 +84,9 @@ func (h *Handlers) Extend(w http.ResponseWriter, r *http.Request, a *assignment.
 	var form ui.AssignmentForm
 	var due time.Time
 	if r.PostForm.Get("remove") == "" {
-		if due = readDeadline(r, &form); form.Error.Field == "" && (a.Due.IsZero() || !due.After(a.Due)) {
+		due = readDeadline(r, &form)
+		extends := !a.Due.IsZero() && due.After(a.Due)
+		if form.Error.Field == "" && !extends {
 			form.Error = ui.FormError{Field: "date", Text: httpx.Printer(r).T("ui.assignment.invalid.extension")}
 		}
 	}

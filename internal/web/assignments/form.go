@@ -30,7 +30,9 @@ var defaultGrading = assignment.Grading{PerIdea: 3, Attempts: 1}
 
 func (h *Handlers) renderForm(w http.ResponseWriter, r *http.Request, d ui.AssignmentFormData, current *assignment.Assignment) error {
 	d.Composition = h.composition(d.Form, current)
-	d.Printer, d.Lessons, d.Durable = httpx.Printer(r), h.course.All(), h.store.Durable()
+	d.Printer = httpx.Printer(r)
+	d.Lessons = h.course.All()
+	d.Durable = h.store.Durable()
 	d.Deleted, d.Framed = r.URL.Query().Get("deleted"), isFramed(r) || d.Action != ""
 	return h.site.Render(w, r, statusOf(d.Form.Error), ui.AssignmentFormPage(d))
 }
@@ -55,9 +57,12 @@ func formOf(s assignment.Settings) ui.AssignmentForm {
 }
 
 func withDeadline(form ui.AssignmentForm, due time.Time) ui.AssignmentForm {
-	if form.Time = endOfDay; !due.IsZero() {
+	form.Time = endOfDay
+	if !due.IsZero() {
 		_, seconds := due.Zone()
-		form.Date, form.Time, form.Zone = due.Format(time.DateOnly), due.Format(clockLayout), seconds/60
+		form.Date = due.Format(time.DateOnly)
+		form.Time = due.Format(clockLayout)
+		form.Zone = seconds / 60
 	}
 	return form
 }
@@ -156,7 +161,10 @@ func readGrading(r *http.Request, form *ui.AssignmentForm) {
 func readDeadline(r *http.Request, form *ui.AssignmentForm) time.Time {
 	values := r.PostForm
 	zone, zoneErr := strconv.Atoi(cmp.Or(values.Get("zone"), "0"))
-	if form.Date, form.Time, form.Zone = values.Get("date"), cmp.Or(values.Get("time"), endOfDay), zone; form.Date == "" {
+	form.Date = values.Get("date")
+	form.Time = cmp.Or(values.Get("time"), endOfDay)
+	form.Zone = zone
+	if form.Date == "" {
 		return time.Time{}
 	}
 	due, err := time.ParseInLocation(time.DateOnly+" "+clockLayout, form.Date+" "+form.Time, time.FixedZone("", 60*zone))

@@ -38,7 +38,8 @@ func (h *Handlers) redirect(w http.ResponseWriter, r *http.Request, to string) e
 // plainData returns the data for a page whose template is in this package.
 func plainData(r *http.Request, title string) ui.PlainData {
 	d := ui.PlainData{Printer: httpx.Printer(r), Title: title, ForStudent: httpx.PathParam(r, "code") != ""}
-	if d.Description = d.Printer.T("ui.description"); isFramed(r) {
+	d.Description = d.Printer.T("ui.description")
+	if isFramed(r) {
 		d.Embed = &ui.EmbedData{}
 	}
 	return d

@@ -32,7 +32,9 @@ func (h *Handlers) Review(w http.ResponseWriter, r *http.Request, a *assignment.
 	if err != nil {
 		return err
 	}
-	slides, struggles, mistakes := []slide{}, d.Struggles(), d.Mistakes()
+	slides := []slide{}
+	struggles := d.Struggles()
+	mistakes := d.Mistakes()
 	for _, s := range struggles[:min(len(struggles), maxSlides)] {
 		one, ok, err := h.exerciseSlide(r.Context(), s, d.Printer)
 		if err != nil {

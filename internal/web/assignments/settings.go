@@ -40,7 +40,8 @@ func (h *Handlers) readNew(w http.ResponseWriter, r *http.Request, d ui.Assignme
 	if form.Error.Field == "" && !settings.Due.IsZero() && settings.Due.Before(time.Now()) {
 		form.Error = ui.FormError{Field: "date", Text: httpx.Printer(r).T("ui.assignment.invalid.past")}
 	}
-	if d.Form = form; form.Error.Field != "" {
+	d.Form = form
+	if form.Error.Field != "" {
 		return nil, h.renderForm(w, r, d, nil)
 	}
 	return &settings, nil

@@ -107,7 +107,8 @@ func (h *Handlers) Step(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	d, err := h.course.Playable(p.Work.Variant(l), course.Printer(r, l))
-	if release(); err != nil {
+	release()
+	if err != nil {
 		return err
 	}
 	d.Withhold(in.Code, p.stepsOf(l))

@@ -49,7 +49,8 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 			return err
 		}
 	}
-	if d.Error = invalid; invalid.Field != "" {
+	d.Error = invalid
+	if invalid.Field != "" {
 		return h.site.Render(w, r, statusOf(invalid), ui.JoinPage(d))
 	}
 	if !h.joining.Allow(httpx.ClientIP(r)) {
@@ -116,7 +117,9 @@ func (h *Handlers) renderWork(w http.ResponseWriter, r *http.Request, a *assignm
 	if err != nil {
 		return h.rejectCode(w, r, a, typed, err)
 	}
-	d.StudentPage, d.Code, d.URL = h.studentPage(r, a), code, h.site.BaseURL(r)+"/a/"+a.ID+"/"+string(code)
+	d.StudentPage = h.studentPage(r, a)
+	d.Code = code
+	d.URL = h.site.BaseURL(r) + "/a/" + a.ID + "/" + string(code)
 	d.Entry = a.Grade(*student, work, d.Lessons)
 	return h.site.Render(w, r, statusOf(d.Error), ui.WorkPage(d))
 }

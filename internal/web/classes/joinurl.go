@@ -109,9 +109,10 @@ func hostname(address string) string {
 
 // isLocal reports whether a host name refers to the machine itself.
 func isLocal(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || strings.HasSuffix(host, ".localhost") ||
-		err == nil && (ip.Unmap().IsLoopback() || ip.IsUnspecified())
+	if ip, err := netip.ParseAddr(host); err == nil && (ip.Unmap().IsLoopback() || ip.IsUnspecified()) {
+		return true
+	}
+	return host == "localhost" || strings.HasSuffix(host, ".localhost")
 }
 
 // isPublic reports whether a host can be reached from outside the local network.

@@ -82,7 +82,8 @@ func (b *BackLinks) taughtRemotely(r *http.Request, teacher, replica string, con
 // followedRemotely returns the link to a student's class on another replica. It returns nil if there is no such class
 // or the replica doesn't respond.
 func (b *BackLinks) followedRemotely(r *http.Request, code, token, replica string) *ui.ClassWay {
-	if code, _ = b.remoteCode(r, replica, "/followed/"+url.PathEscape(code)+"/"+url.PathEscape(token)); code == "" {
+	code, _ = b.remoteCode(r, replica, "/followed/"+url.PathEscape(code)+"/"+url.PathEscape(token))
+	if code == "" {
 		return nil
 	}
 	return &ui.ClassWay{Page: "/class/" + code, Code: code}
