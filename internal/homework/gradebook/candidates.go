@@ -111,6 +111,14 @@ func (t table) suffices(entered Entered) bool {
 // matched are the columns that have the previous roster's values.
 func (t table) settle(meter *budget.Meter, entered Entered, previous Sheet, matched columns) (table, []Candidate) {
 	byHeading := t.named
+	matched = maps.Clone(matched)
+	for _, f := range []field{studentID, email} {
+		// Giving a column a known heading corrects a guess, as long as another column ties the students to their rows.
+		isCorrected := previous.Question.guesses(f) && t.fills(f) && !t.countsRows(byHeading[f])
+		if isCorrected && len(matched) > 1 {
+			delete(matched, f)
+		}
+	}
 	t.named = byHeading.with(matched)
 	settled := t
 	settled.named = maps.Clone(t.named)

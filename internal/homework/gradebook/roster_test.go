@@ -231,6 +231,7 @@ func TestAnotherUpload(t *testing.T) {
 		"only partners":      {plain, nil, "ID,Partner\n260001,b@x.edu\n260002,a@x.edu\n", "260001 260002 Partner?"},
 		"a rival heading":    {plain, nil, "Name,Student ID,UID\nAnn,770001,260-001\n", "260-001 UID! Student ID?"},
 		"renamed usernames":  {"Name,Username\nAnn,alee\n", nil, "Name,Account\nAnn,alee\n", "alee"},
+		"a corrected guess":  {"EMPLID,Email\n770001,a@x.edu\n", nil, "EMPLID,Email,Student ID\n770001,a@x.edu,260001\n", "260001+a@x.edu"},
 		"other students":     {plain, nil, "Email,UID\nc@x.edu,260003\n", "c@x.edu UID?"},
 	} {
 		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{})
