@@ -47,6 +47,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/browser/post.ts": 1, // starting a class or a new cluster, and restoring a run
   "static/src/embed/host.ts": 1, // what a page around an embed asks of it
   "static/src/views/lesson/certificate.ts": 1, // the certificate of what was reached
+  "static/src/class/forget.ts": 1, // forgetting a class
   "static/src/views/class/bar.ts": 1, // Try it yourself
   "static/src/views/lesson/navigation.ts": 1, // another step or another lesson: alone, for a class, or as its student
   "static/src/views/share/share-dialog.ts": 1, // a short link
@@ -112,6 +113,11 @@ test("a class from the teachers' page", async (stage) => {
   await page.locator(".joining").waitFor({ state: "hidden" });
   await page.locator('.room[data-role="teacher"]').waitFor();
   await page.locator("pg-player[data-spot]").waitFor();
+  await page.goto(address(stage.program, "/teaching"));
+  await page.getByRole("link", { name: words("ui.class.forget") }).click();
+  await page.locator("#forget .forget").click();
+  await page.getByText(words("ui.teaching.forget.done")).waitFor();
+  assert.deepEqual(await page.context().cookies(), []);
 });
 
 test("a lesson: begun, at a step, and on to the next step", async (stage) => {
