@@ -45,7 +45,9 @@ func current() (map[string]asset, Manifest) {
 	}
 	// A read fails if the bundler deletes a file in the middle of it. The next call tries again.
 	if loaded, err := loadWithMessages(FS); err == nil {
-		disk.readAt, disk.assets, disk.manifest = now, loaded, manifestOf(loaded)
+		disk.readAt = now
+		disk.assets = loaded
+		disk.manifest = manifestOf(loaded)
 	} else if disk.assets == nil {
 		panic(fmt.Errorf("a development build needs its bundles in %s; run make build-dev: %w", folder, err))
 	}

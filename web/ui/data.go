@@ -221,6 +221,8 @@ func (d PageData) picture() (picture, error) {
 		return picture{}, fmt.Errorf("keyframe of the page: %w", err)
 	}
 	frame.State.lessonStep, frame.State.paced = frame.Lesson.Step, frame.Pace
-	frame.State.epoch, frame.State.seq, frame.State.playing = frame.Epoch, frame.Seq, frame.Playing
+	frame.State.epoch = frame.Epoch
+	frame.State.seq = frame.Seq
+	frame.State.playing = frame.Playing
 	return frame.State, nil
 }

@@ -45,7 +45,8 @@ func (f Figure) solvedLogs() *sim.State {
 func (f Figure) firstAndLast() []Figure {
 	f.view.Question = false
 	last := f
-	if last.state = f.solved(); last.state == nil {
+	last.state = f.solved()
+	if last.state == nil {
 		return []Figure{f}
 	}
 	last.logs = worthLogs(last.state, f.step)

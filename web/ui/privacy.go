@@ -26,11 +26,15 @@ type PrivacyData struct {
 type privacyPart struct{ heading, text string }
 
 func (d PrivacyData) parts() []privacyPart {
-	clusters, links, classes := "ui.privacy.clusters.memory", "ui.privacy.links.memory", "ui.privacy.classes.memory"
+	clusters := "ui.privacy.clusters.memory"
+	links := "ui.privacy.links.memory"
+	classes := "ui.privacy.classes.memory"
 	assignments := "ui.privacy.assignments.memory"
 	if d.Unused > 0 {
 		assignments = "ui.privacy.assignments.stored"
-		clusters, links, classes = "ui.privacy.clusters.stored", "ui.privacy.links.stored", "ui.privacy.classes.stored"
+		clusters = "ui.privacy.clusters.stored"
+		links = "ui.privacy.links.stored"
+		classes = "ui.privacy.classes.stored"
 	}
 	progress := "ui.privacy.progress.memory"
 	if d.Unused > 0 {

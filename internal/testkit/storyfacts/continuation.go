@@ -12,7 +12,9 @@ import (
 // tryToLose continues a copy of the run in the way that is worst for an uncommitted write: all servers crash, and the
 // majority with the fewest copies comes back. WorstCase becomes "lost" or "kept", depending on the log of its leader.
 func (w *write) tryToLose(original *sim.Cluster, servers []sim.ServerState) {
-	if w.Write.Index > 0 || len(w.Holders) == 0 || w.Workload || !original.IsSound() || original.Settings().Algorithm != sim.Raft {
+	isPending := w.Write.Index == 0 && len(w.Holders) > 0
+	isSoundRaft := original.IsSound() && original.Settings().Algorithm == sim.Raft
+	if !isPending || w.Workload || !isSoundRaft {
 		w.WorstCase, w.tried = "", ""
 		return
 	}

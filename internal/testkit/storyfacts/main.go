@@ -116,7 +116,8 @@ func (w *write) holders(servers []sim.ServerState, algorithm sim.Algorithm) []ra
 		if slices.ContainsFunc(s.Log, func(e raft.Entry) bool {
 			command, err := kv.Decode(e.Data)
 			isIt := err == nil && e.Kind == raft.Normal && command.Serial == w.Serial && sim.Client(kv.ClientOf(command.Session)) == w.Client
-			return isIt && (w.Write.Index == 0 || e.Index == w.Write.Index && (e.Term == w.term || algorithm == sim.MultiPaxos))
+			isCommittedCopy := e.Index == w.Write.Index && (e.Term == w.term || algorithm == sim.MultiPaxos)
+			return isIt && (w.Write.Index == 0 || isCommittedCopy)
 		}) || w.Write.Index > 0 && w.Write.Index <= compacted(&s) {
 			found = append(found, s.Server)
 		}
@@ -135,7 +136,9 @@ func start(name string, cfg sim.Config) *run {
 	r := &run{Name: name}
 	c, err := sim.New(cfg, r.observe, safety.All())
 	check(err)
-	r.cluster, r.Start, r.Events = c, c.State(), nil
+	r.cluster = c
+	r.Start = c.State()
+	r.Events = nil
 	r.note(nil)
 	return r
 }
@@ -159,7 +162,8 @@ func (r *run) do(command string) {
 	a, err := sim.ParseAction([]byte(command))
 	check(err)
 	seq := r.cluster.Seq()
-	if a.At = r.cluster.Now(); r.cluster.Do(a) == nil && r.cluster.Seq() > seq {
+	a.At = r.cluster.Now()
+	if r.cluster.Do(a) == nil && r.cluster.Seq() > seq {
 		r.note(json.RawMessage(command))
 	}
 }
@@ -168,7 +172,8 @@ func (r *run) wait(span raft.Micros) {
 	c := r.cluster
 	end := c.Now() + span
 	for next, ok := c.Next(); ok && next <= end; next, ok = c.Next() {
-		if c.RunUntil(next); r.changed {
+		c.RunUntil(next)
+		if r.changed {
 			r.note(nil)
 		}
 	}
@@ -195,7 +200,8 @@ func (r *run) observe(e *sim.Event) {
 	}
 	for i := range r.writes {
 		w := &r.writes[i]
-		if w.Observe(e); e.Kind == sim.Applied && e.Entry.Index == w.Write.Index {
+		w.Observe(e)
+		if e.Kind == sim.Applied && e.Entry.Index == w.Write.Index {
 			w.term = e.Entry.Term
 		}
 	}
@@ -227,7 +233,9 @@ func (r *run) note(action json.RawMessage) {
 			Followers: clusterfacts.Count(&status.Conf, func(v raft.NodeID) bool { return clusterfacts.Follows(c, v, id) }).Have,
 		}
 		s.Last = compacted(&state) + raft.Index(len(state.Log))
-		s.Saved, s.Voters, s.Learners = state.Disk.LastIndex, status.Conf.Voters, status.Conf.Learners
+		s.Saved = state.Disk.LastIndex
+		s.Voters = status.Conf.Voters
+		s.Learners = status.Conf.Learners
 		s.ConfIndex, s.Outgoing = status.ConfIndex, status.Conf.Outgoing
 		s.PreVote, s.CheckQuorum = c.SettingsOf(id).PreVote, c.SettingsOf(id).CheckQuorum
 		if n := len(state.Log); n > 0 {

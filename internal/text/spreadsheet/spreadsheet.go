@@ -51,7 +51,8 @@ func WriteSeq(w io.Writer, comma rune, rows iter.Seq[[]any]) error {
 			case int:
 				cells[i] = fmt.Sprint(cell)
 			case float64: // spreadsheets that separate cells with a semicolon expect a decimal comma
-				if cells[i] = fmt.Sprint(cell); comma == ';' {
+				cells[i] = fmt.Sprint(cell)
+				if comma == ';' {
 					cells[i] = strings.Replace(cells[i], ".", ",", 1)
 				}
 			case Key:
@@ -59,7 +60,8 @@ func WriteSeq(w io.Writer, comma rune, rows iter.Seq[[]any]) error {
 			case string:
 				text, known := escaped[cell]
 				if !known {
-					if text = Text(cell); len(escaped) < maxRemembered {
+					text = Text(cell)
+					if len(escaped) < maxRemembered {
 						escaped[cell] = text
 					}
 				}

@@ -87,7 +87,8 @@ func (t *meteredTokens) Token() (xml.Token, error) {
 		work += 6 + 3*int64(len(element.Attr))
 	}
 	t.meter.Spend(budget.Units(work))
-	if t.refusal = t.meter.Err(); t.source.N == 0 {
+	t.refusal = t.meter.Err()
+	if t.source.N == 0 {
 		t.refusal = ErrTooLarge
 	}
 	if t.refusal != nil {
@@ -236,7 +237,8 @@ func (t *odsText) UnmarshalXML(in *xml.Decoder, _ xml.StartElement) error {
 		}
 		switch token := token.(type) {
 		case xml.StartElement:
-			if depth++; token.Name.Local == "s" {
+			depth++
+			if token.Name.Local == "s" {
 				text.WriteByte(' ')
 			}
 		case xml.EndElement:

@@ -24,7 +24,9 @@ func Plain(raw []byte, inQuotes bool) []byte {
 			plain := plainRune(r)
 			out.WriteRune(plain)
 			// A colon or a comma separates only before a space.
-			if plain != r && (plain == ':' || plain == ',') && i+1 < len(text) && text[i+1] != ' ' && text[i+1] != '\n' && text[i+1] != '\r' {
+			becameSeparator := plain != r && (plain == ':' || plain == ',')
+			lacksSpace := i+1 < len(text) && text[i+1] != ' ' && text[i+1] != '\n' && text[i+1] != '\r'
+			if becameSeparator && lacksSpace {
 				out.WriteByte(' ')
 			}
 		}

@@ -34,6 +34,8 @@ func (p *Page) RenderCounterpart(w http.ResponseWriter, r *http.Request, s *sess
 	if err != nil {
 		return err
 	}
-	d.Version, d.Keyframe, d.Printer = p.Site.Version, keyframe, httpx.Printer(r)
+	d.Version = p.Site.Version
+	d.Keyframe = keyframe
+	d.Printer = httpx.Printer(r)
 	return p.Site.Render(w, r, http.StatusOK, ui.Page(d))
 }
