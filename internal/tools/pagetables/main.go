@@ -152,7 +152,8 @@ func panelStyles() string {
 func presetTable() string {
 	text := "export const presetTable = [\n"
 	for _, s := range systems.All() {
-		text += fmt.Sprintf("  { id: %q, name: %q, timers: [%d, %d, %d] },\n", s.ID, s.Name, s.ElectionTimeout[0], s.ElectionTimeout[1], s.Heartbeat)
+		text += fmt.Sprintf("  { id: %q, name: %q, timers: [%d, %d, %d], snapshotEvery: %d },\n",
+			s.ID, s.Name, s.ElectionTimeout[0], s.ElectionTimeout[1], s.Heartbeat, s.SnapshotEvery)
 	}
 	return text + "] as const"
 }

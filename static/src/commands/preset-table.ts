@@ -2,14 +2,14 @@
 
 // biome-ignore format: generated
 export const presetTable = [
-  { id: "etcd", name: "etcd", timers: [1000000, 1900000, 100000] },
-  { id: "consul", name: "Consul", timers: [5000000, 10000000, 500000] },
-  { id: "nomad", name: "Nomad", timers: [1000000, 2000000, 100000] },
-  { id: "cockroachdb", name: "CockroachDB", timers: [2000000, 4000000, 1000000] },
-  { id: "tikv", name: "TiKV", timers: [10000000, 19000000, 2000000] },
-  { id: "kafka", name: "Kafka (KRaft)", timers: [2000000, 2500000, 500000] },
-  { id: "scylladb", name: "ScyllaDB", timers: [3100000, 4000000, 100000] },
-  { id: "redpanda", name: "Redpanda", timers: [1500000, 2250000, 150000] },
-  { id: "mongodb", name: "MongoDB", timers: [10000000, 11500000, 2000000] },
-  { id: "nats", name: "NATS JetStream", timers: [4000000, 9000000, 1000000] },
+  { id: "etcd", name: "etcd", timers: [1000000, 1900000, 100000], snapshotEvery: 10000 },
+  { id: "consul", name: "Consul", timers: [5000000, 10000000, 500000], snapshotEvery: 16384 },
+  { id: "nomad", name: "Nomad", timers: [1000000, 2000000, 100000], snapshotEvery: 8192 },
+  { id: "cockroachdb", name: "CockroachDB", timers: [2000000, 4000000, 1000000], snapshotEvery: 0 },
+  { id: "tikv", name: "TiKV", timers: [10000000, 19000000, 2000000], snapshotEvery: 0 },
+  { id: "kafka", name: "Kafka (KRaft)", timers: [2000000, 2500000, 500000], snapshotEvery: 0 },
+  { id: "scylladb", name: "ScyllaDB", timers: [3100000, 4000000, 100000], snapshotEvery: 1024 },
+  { id: "redpanda", name: "Redpanda", timers: [1500000, 2250000, 150000], snapshotEvery: 0 },
+  { id: "mongodb", name: "MongoDB", timers: [10000000, 11500000, 2000000], snapshotEvery: 0 },
+  { id: "nats", name: "NATS JetStream", timers: [4000000, 9000000, 1000000], snapshotEvery: 0 },
 ] as const;

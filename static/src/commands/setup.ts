@@ -14,14 +14,16 @@ export type Setup = {
   readonly config?: string;
 };
 
-/** A run doesn't record its preset, but no two presets have the same timers. */
-export function setupOf({ servers, algorithm, electionTimeout, heartbeat }: State): Setup {
+/** A run doesn't record its preset. The timers tell presets apart, but any cluster may have such round numbers. */
+export function setupOf({ servers, algorithm, electionTimeout, heartbeat, options }: State): Setup {
   if (algorithm !== undefined) return { servers: servers.length, algorithm: "paxos", preset: undefined };
   const own = [...electionTimeout, heartbeat].join();
   return {
     servers: servers.length,
     algorithm: "raft",
-    preset: presetTable.find(({ timers }) => timers.join() === own),
+    preset: presetTable.find(
+      ({ timers, snapshotEvery }) => timers.join() === own && snapshotEvery === options.snapshotEvery,
+    ),
   };
 }
 

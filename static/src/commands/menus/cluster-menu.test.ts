@@ -28,12 +28,18 @@ test("a new cluster keeps the choices that weren't changed", () => {
   for (const {
     id,
     timers: [low, high, heartbeat],
+    snapshotEvery,
   } of presetTable) {
-    assert.deepEqual(choices(formAfter({ ...state(), electionTimeout: [low, high], heartbeat }, "7")), {
+    const options = { ...state().options, snapshotEvery };
+    assert.deepEqual(choices(formAfter({ ...state(), electionTimeout: [low, high], heartbeat, options }, "7")), {
       servers: "7",
       system: id,
     });
   }
+});
+
+test("a cluster that only has Nomad's timers isn't called Nomad", () => {
+  assert.equal(setupOf(state({ electionTimeout: [1_000_000, 2_000_000], heartbeat: 100_000 })).preset, undefined);
 });
 
 test("another number of servers keeps the settings, and the same number or a preset starts afresh", () => {
