@@ -73,7 +73,14 @@ func TestExperimentRunsOpenAtTheirMoment(t *testing.T) {
 		if err != nil || opened.StatusCode != http.StatusSeeOther || len(opened.Cookies()) > 0 || target.Query().Get("lang") != "zh" {
 			t.Fatalf("%s: status %d, headers %v: %s", e.Name, opened.StatusCode, opened.Header, opened.body)
 		}
+		var definition struct{ Conditions struct{ Point string } }
+		source := target.Query().Get("experiment")
+		s.getJSON("/api"+page+"?"+source, &definition)
+		if point := definition.Conditions.Point; point == "" || strings.Contains(point, "{") {
+			t.Errorf("%s: the run opens with %q", e.Name, point)
+		}
 		if want.Ranges != nil {
+			want.Ranges.Set("experiment", source)
 			if want.Ranges.Set("lang", "zh"); target.Path != "/ranges" || target.RawQuery != want.Ranges.Encode() {
 				t.Errorf("%s: got %v, want /ranges with %v", e.Name, target, want.Ranges)
 			}

@@ -107,7 +107,7 @@ type Replay struct {
 	Point    Point
 	Scenario sim.Scenario
 	At       raft.Micros // the moment that best explains the measurement
-	Why      url.Values  // the Why? question to ask at that moment, as a query
+	Why      url.Values  // the Why? question to offer at that moment, as a query
 
 	// Ranges replaces Why if the run has many ranges. It is the query with which /ranges shows the run at that moment. Scenario is
 	// then the first range that stopped, or else the first range.

@@ -18,7 +18,7 @@ var throughputOfClients = &Experiment{
 	Series:  throughputSeries,
 	Setting: "clients", Settings: []float64{1, 2, 3, 4, 5, 6, 7, 8, mostClients},
 	X: Axis{Name: "throughput", Unit: PerSecond}, Y: Axis{Name: "write", Unit: Milliseconds},
-	plan: planClosedLoop, findings: closedLoopFindings,
+	plan: planClosedLoop, findings: closedLoopFindings, conditions: closedLoopConditions,
 }
 
 func planClosedLoop(t *trial) plan {

@@ -43,7 +43,7 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
   await v.page.locator(".figure-stage .drawing").getByText("split vote").waitFor();
   await learner.card.getByRole("button", { name: "Why is there no leader?" }).click();
   await v.dialog.locator(".answer", { hasText: "155" }).waitFor();
-  await v.dialog.locator(".obstacles .chip").first().waitFor();
+  await v.dialog.locator(".step").waitFor();
   const overflows = await v.dialog.evaluate((box) => box.scrollWidth > box.clientWidth + 1);
   assert.equal(overflows, false, "a long remedy wraps on a phone");
   await v.page.keyboard.press("Escape");

@@ -9,6 +9,7 @@ import { Page } from "./ranges/page";
 import { type Place, Player } from "./ranges/player";
 import { button, card } from "./views/card";
 import { voiceCards } from "./views/card-voice";
+import { fetchConditions } from "./wire/conditions";
 import { translator } from "./words/i18n";
 
 const main = document.querySelector("main") as HTMLElement;
@@ -34,7 +35,8 @@ async function start(): Promise<void> {
     return;
   }
   const player = new Player(recording, replay, boot.limits);
-  const page = new Page(main, player, boot, words);
+  const experiment = query.get("experiment");
+  const page = new Page(main, player, boot, words, experiment ? await fetchConditions(experiment) : undefined);
   const at = Number.parseInt(query.get("at") ?? "", 10);
   if (asked === "refused") player.error = "link";
   player.onChange = () => page.draw();

@@ -128,12 +128,44 @@ func TestEveryCatalogTextIsUsed(t *testing.T) {
 	var labels []byte
 	for _, r := range variety(t) {
 		note(r.Findings)
+		for run := range r.Request.Runs {
+			note(r.Request.Conditions(run))
+		}
 		d := Describe(english, r.Request.Experiment)
-		labels = fmt.Appendf(labels, "%v %v %v", d, d.Source, d.Setting)
+		labels = fmt.Appendf(labels, "%v %v %v %v", d, d.Source, d.Setting, DescribeRun(english, r.Request, 0).Title)
 	}
 	for key := range english.MessagesOf("experiment.") {
 		if !used[key] && !bytes.Contains(labels, []byte(english.T(key))) {
 			t.Errorf("nothing uses %q", key)
+		}
+	}
+}
+
+func TestConditionsDescribeTheRun(t *testing.T) {
+	for _, c := range []struct {
+		name, query string
+		run         int
+		says, has   string // in the conditions, and in the run's scenario
+	}{
+		{"downtime", "spread=20", 0, "is 150–170 ms", `"electionTimeout":[150000,170000]`},
+		{"commit-latency", "", 1, "S2's disk is 30 ms slower", `"server":"S2","write":31000`},
+		{"commit-latency", "slow=link", 1, "from S1 to S2 take 30 ms longer", `"from":"S1","to":"S2","latency":40000`},
+		{"throughput", "", 56, "Batching is on, and pipelining is off", `"maxBatch":8,"maxInFlight":1}`},
+		{"packet-loss", "", 20, "All of S2's links lose 80%", `"from":"S5","to":"S2","loss":0.8`},
+		{"flapping-link", "cut=leader", 10, "S1 is cut off for 400 ms", `"groups":[["S1"]]`},
+		{"regions", "", 17, "The leader is in Southeast Asia", `"do":"timeout","server":"S4"`},
+		{"stopped-ranges", "crashes=4&servers=6", 0, "crashes 4 of 6 servers", `"do":"crash"`},
+		{"figure16-top", "", 2, "is 150–155 ms", `"electionTimeout":[150000,155000]`},
+		{"figure16-bottom", "", 0, "is 12–24 ms", `"electionTimeout":[12000,24000]`},
+	} {
+		request := invented(t, c.name, c.query).Request
+		replay, err := request.Replay(t.Context(), c.run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		scenario, _ := json.Marshal(replay.Scenario)
+		if said := fmt.Sprint(DescribeRun(english, request, c.run)); !strings.Contains(said, c.says) || !bytes.Contains(scenario, []byte(c.has)) {
+			t.Errorf("%s: want %q in %s, and %s in %.900s", c.name, c.says, said, c.has, scenario)
 		}
 	}
 }

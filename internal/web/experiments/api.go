@@ -19,6 +19,7 @@ type definition struct {
 	Settings       []float64          `json:"settings,omitempty"` // the x values of a curve, unless they are measured
 	Former         []string           `json:"former,omitempty"`   // parameters that select another definition
 	Words          map[string]any     `json:"words"`
+	Conditions     *report.Conditions `json:"conditions,omitempty"` // of the run that the query names
 }
 
 func definitionOf(p *i18n.Printer, e *experiment.Experiment) definition {
@@ -41,8 +42,16 @@ func (h *Handlers) Definition(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	d := definitionOf(httpx.Printer(r), request.Experiment)
+	if text := r.URL.Query().Get("run"); text != "" {
+		request, run, err := parseRun(request, text)
+		if err != nil {
+			return err
+		}
+		d.Conditions = new(report.DescribeRun(httpx.Printer(r), request, run))
+	}
 	httpx.VaryByLanguage(w)
-	return httpx.JSON(w, http.StatusOK, definitionOf(httpx.Printer(r), request.Experiment))
+	return httpx.JSON(w, http.StatusOK, d)
 }
 
 type results struct {

@@ -15,17 +15,17 @@ import (
 	"raftplayground/web/i18n"
 )
 
-// OpenRun creates a session from one run, paused at the moment that explains its measurement, and redirects to it with Why?
-// open. It is a GET, so that sandboxed embeds can link to it. The browser's current playground doesn't change.
-// A run with many ranges opens on their page instead, which needs no session.
+// OpenRun creates a session from one run, paused at the moment that explains its measurement, and redirects to it. The page opens
+// with the run's conditions. It is a GET, so that sandboxed embeds can link to it. The browser's current playground doesn't
+// change. A run with many ranges opens on their page instead, which needs no session.
 func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	request, err := parseLink(chi.URLParam(r, "name"), r.URL.Query())
 	if err != nil {
 		return err
 	}
-	run, err := strconv.Atoi(chi.URLParam(r, "run"))
-	if request = request.WithRun(run); err != nil || run < 0 || run >= request.Runs {
-		return httpx.BadParam("run", chi.URLParam(r, "run"), fmt.Sprintf("a whole number from 0 to %d", request.Runs-1))
+	request, run, err := parseRun(request, chi.URLParam(r, "run"))
+	if err != nil {
+		return err
 	}
 	if httpx.IsPrefetch(r) {
 		httpx.RejectPrefetch(w)
@@ -35,7 +35,11 @@ func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	source := request.Query()
+	source.Set("name", request.Experiment.Name)
+	source.Set("run", strconv.Itoa(run))
 	if replay.Ranges != nil {
+		replay.Ranges.Set("experiment", source.Encode())
 		return h.redirect(w, r, "/ranges", replay.Ranges)
 	}
 	s, err := h.sessions.Create(session.Request{
@@ -51,7 +55,17 @@ func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	if reply.Refusal != nil {
 		return reply.Refusal
 	}
-	return h.redirect(w, r, "/s/"+s.ID(), url.Values{"why": {replay.Why.Encode()}})
+	return h.redirect(w, r, "/s/"+s.ID(), url.Values{"experiment": {source.Encode()}, "why": {replay.Why.Encode()}})
+}
+
+// parseRun reads the number of a run, which can select the experiment's former setup.
+func parseRun(request experiment.Request, text string) (experiment.Request, int, error) {
+	run, err := strconv.Atoi(text)
+	request = request.WithRun(run)
+	if err != nil || run < 0 || run >= request.Runs {
+		return request, 0, httpx.BadParam("run", text, fmt.Sprintf("a whole number from 0 to %d", request.Runs-1))
+	}
+	return request, run, nil
 }
 
 // redirect keeps the language that the request chose.

@@ -60,3 +60,9 @@ test("a card that blames a partition offers to heal it before it offers to stop 
   const heal = claim([{ do: "healAll" }], { obstacle: true, deeds: ["Heal the network"] });
   assert.deepEqual(repair("split", [stop, heal]), ["Heal the network", { do: "healAll" }]);
 });
+
+test("one button repairs all the links of a lossy server", () => {
+  const links = ["S1", "S3"].map((from) => ({ do: "network", from, to: "S2", loss: 0 }));
+  const deed = "Stop dropping S2's messages";
+  assert.deepEqual(repair("waits", [claim(links, { obstacle: true, deed })]), [deed, ...links]);
+});

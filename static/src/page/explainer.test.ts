@@ -25,6 +25,7 @@ const answer = {
   code: "unable",
   moment: 0,
   paused: true,
+  gist: { point: "" },
   reach: [],
   summary: { lead: "", cause: "S1's disk is slow" },
   causes: [{ code: "slowDisk" }],

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { button, type Card as Content, card, storyLines } from "../views/card";
 import { progress } from "../views/story/progress";
 import { address } from "../wire/address";
+import type { Conditions } from "../wire/conditions";
 import type { Key, Translator } from "../words/i18n";
 import type { Line, Step } from "./api";
 import { cardMoves } from "./moves";
@@ -23,13 +24,16 @@ export class Card {
   readonly #player: Player;
   readonly #tour: readonly Step[];
   readonly #words: Translator;
+  /** The run that an experiment has opened, and what it set up. */
+  readonly #experiment: { readonly link: string; readonly lines: readonly string[] } | undefined;
   /** The step of the tour that was shown last, or -1. */
   #lastStep: number;
   /** The crash that waits for the visitor's prediction. Another run or time withdraws the question. */
   #question: { readonly tape: Player["tape"]; readonly now: number; readonly crash: () => Promise<void> } | undefined;
   #prediction: Prediction | undefined;
 
-  constructor(player: Player, tour: readonly Step[], words: Translator) {
+  constructor(player: Player, tour: readonly Step[], words: Translator, conditions?: Conditions) {
+    this.#experiment = conditions && { link: player.tape.link, lines: [conditions.point, ...conditions.lines] };
     this.#player = player;
     this.#tour = tour;
     this.#words = words;
@@ -106,10 +110,13 @@ export class Card {
     const text = (line: Line): string =>
       t(`ranges.card.${line.says}` as Key, { have: 0, amount: 0, who: who(line), ...line });
     const look = ({ says }: Line): string => Object.keys(looks).find((name) => looks[name]?.test(says)) ?? "";
+    const conditions = this.#experiment?.link === tape.link ? this.#experiment.lines : [];
+    // In an experiment's run, it wasn't the visitor who crashed the servers.
+    const earlier = lines.slice(0, -1).filter(({ says }) => conditions.length === 0 || says !== "crash");
     return {
       title: text(title),
       tone: /[sS]topped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
-      body: html`${storyLines(lines.slice(0, -1).map((line) => ({ text: text(line), look: look(line) })))}
+      body: html`${storyLines([...conditions.map((text) => ({ text })), ...earlier.map((line) => ({ text: text(line), look: look(line) }))])}
         <p class="point">${this.#verdict()} ${lines.slice(-1).map(text)}</p>
         ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}`,
     };

@@ -4,6 +4,7 @@ import { html, nothing, render, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { address } from "../wire/address";
+import type { Conditions } from "../wire/conditions";
 import type { Translator } from "../words/i18n";
 import type { Boot, Moment, Run } from "./api";
 import { bank } from "./bank";
@@ -31,12 +32,12 @@ export class Page {
   #overview: Run | undefined;
   #revealed: Moment["card"] | undefined;
 
-  constructor(main: HTMLElement, player: Player, boot: Boot, words: Translator) {
+  constructor(main: HTMLElement, player: Player, boot: Boot, words: Translator, conditions?: Conditions) {
     this.#main = main;
     this.#player = player;
     this.#boot = boot;
     this.#words = words;
-    this.#card = new Card(player, boot.tour, words);
+    this.#card = new Card(player, boot.tour, words, conditions);
     document.addEventListener("keydown", (event) => this.#pressed(event));
   }
 
@@ -148,7 +149,7 @@ export class Page {
     if (error === "link") return;
     const url = new URL(location.href);
     const query = url.searchParams;
-    for (const name of ["run", "at"]) query.delete(name);
+    for (const name of ["run", "at", "experiment"]) query.delete(name);
     if (!same(tape.run, this.#boot.tour[0].run)) query.set("run", tape.link);
     if (!playing && now < tape.end) query.set("at", String(now));
     try {

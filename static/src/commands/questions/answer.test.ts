@@ -15,7 +15,7 @@ test("a question is asked about the present moment, or about the one that is loo
 test("an answer is taken as it comes, and nothing else is", () => {
   const down = { kind: "cause", code: "down", text: "S1 is down.", obstacle: true, events: [{ seq: 3, at: 5 }] };
   const claims = [{ ...down, lead: "Do this:", remedies: [{ do: "restart", server: "S1" }], deeds: ["Restart S1"] }];
-  const json = { question: "leader", code: "blocked", moment: 1, paused: true, summary: { lead: "S1 is down." }, reach: [], claims };
+  const json = { question: "leader", code: "blocked", moment: 1, paused: true, summary: { lead: "S1 is down." }, gist: { point: "S1 is down.", step: 0 }, reach: [], claims };
   assert.deepEqual(parseAnswer(JSON.stringify(json)), json);
   const badClaims = [{ text: 1 }, { remedies: ["restart"] }, { events: [3] }].map((bad) => JSON.stringify({ ...json, claims: [{ ...down, ...bad }] }));
   for (const wrong of [undefined, "", "{", "[]", ...badClaims]) {

@@ -7,7 +7,7 @@ import type { Room, Teacher } from "../../wire/class";
 import { hindranceOf, isPast, situationOf, waits } from "./election-question";
 
 const answer = (code: string, ...obstacles: readonly string[]): Answer => ({
-  question: "leader", code, moment: 0, paused: true, summary: { lead: "In short." }, reach: [],
+  question: "leader", code, moment: 0, paused: true, summary: { lead: "In short." }, gist: { point: "" }, reach: [],
   claims: [
     { kind: "present", code: "noLeader", text: "Said." },
     ...obstacles.map((one) => ({ kind: one === "timer" ? "future" : "cause", code: one, text: `Because of ${one}.`, obstacle: true })),
