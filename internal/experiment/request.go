@@ -132,7 +132,9 @@ func (r Request) WithRun(run int) Request {
 	if !r.open || former == nil || run < r.Runs || run >= former.Runs {
 		return r
 	}
-	r.Experiment, r.Runs, r.values = former, former.Runs, former.defaults()
+	r.Experiment = former
+	r.Runs = former.Runs
+	r.values = former.defaults()
 	return r
 }
 

@@ -85,8 +85,12 @@ func summarize(points []Point, e *Experiment) Group {
 	}
 	slices.Sort(xs)
 	g.X, g.Mean = xs[g.rank(50)], round(g.Mean/float64(g.Runs))
-	g.Min, g.P10, g.Median = g.Percentile(0).Value, g.Percentile(10).Value, g.Percentile(50).Value
-	g.P90, g.P99, g.Max = g.Percentile(90).Value, g.Percentile(99).Value, g.Percentile(100).Value
+	g.Min = g.Percentile(0).Value
+	g.P10 = g.Percentile(10).Value
+	g.Median = g.Percentile(50).Value
+	g.P90 = g.Percentile(90).Value
+	g.P99 = g.Percentile(99).Value
+	g.Max = g.Percentile(100).Value
 	g.MedianRun, g.WorstRun = points[g.rank(50)].Run, points[g.rank(100)].Run
 	if e.HigherIsBetter() {
 		g.WorstRun = points[0].Run

@@ -119,7 +119,8 @@ const epilogue = 300 * millisecond
 
 // Replay returns the run with this index.
 func (r Request) Replay(ctx context.Context, run int) (Replay, error) {
-	if r = r.WithRun(run); run < 0 || run >= r.Runs {
+	r = r.WithRun(run)
+	if run < 0 || run >= r.Runs {
 		return Replay{}, r.noSuchRun(run)
 	}
 	t := r.trial(run)
@@ -130,7 +131,8 @@ func (r Request) Replay(ctx context.Context, run int) (Replay, error) {
 	if err != nil {
 		return Replay{}, err
 	}
-	if d.wait(epilogue); d.err != nil {
+	d.wait(epilogue)
+	if d.err != nil {
 		return Replay{}, d.err
 	}
 	return Replay{Point: t.point(reading), Scenario: d.cluster.Scenario(d.actions), At: reading.moment, Why: reading.why.query()}, nil

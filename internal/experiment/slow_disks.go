@@ -18,7 +18,8 @@ func planSlowDisks(t *trial, cfg sim.Config, begin func(*driver)) plan {
 			d.do(sim.Action{Do: sim.DoDisk, Server: id + 1, Write: new((t.within(slowest)/millisecond + 1) * millisecond)})
 		}
 		d.do(sim.Action{Do: sim.DoPropose})
-		if d.await(6*electionLimit, gauge.settled); gauge.stable {
+		d.await(6*electionLimit, gauge.settled)
+		if gauge.stable {
 			d.wait(cfg.Heartbeat + t.within(cfg.Heartbeat))
 			d.do(sim.Action{Do: sim.DoCrash, Server: gauge.leader})
 			d.await(6*electionLimit, gauge.settled)
@@ -79,14 +80,17 @@ func (l *leaderless) observe(e *sim.Event) {
 
 func (l *leaderless) lose(at raft.Micros) {
 	if l.leader != raft.None {
-		l.leader, l.since, l.stable = raft.None, at, false
+		l.leader = raft.None
+		l.since = at
+		l.stable = false
 	}
 }
 
 // read points to the outcome of the first needless election, if there was one.
 func (l *leaderless) read() reading {
 	r := l.afterCrash.read()
-	if r.value, r.censored = toMillis(l.total), l.censored || !l.done(); r.censored {
+	r.value, r.censored = toMillis(l.total), l.censored || !l.done()
+	if r.censored {
 		r.value = toMillis(electionLimit)
 	}
 	r.elections = elections{needless: l.needlessAt != 0}

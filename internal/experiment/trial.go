@@ -111,7 +111,8 @@ func (t *trial) simulate(meter *budget.Meter) (*driver, reading, error) {
 	p := t.Experiment.plan(t)
 	meter.Spend(clusterCost)
 	d := &driver{meter: meter}
-	if d.cluster, d.err = meter.NewCluster(p.config, p.gauge.observe); d.err == nil {
+	d.cluster, d.err = meter.NewCluster(p.config, p.gauge.observe)
+	if d.err == nil {
 		p.script(d)
 	}
 	if d.err != nil {
@@ -172,7 +173,8 @@ func (d *driver) elect(id raft.NodeID) {
 		return role == raft.Leader
 	}
 	d.do(sim.Action{Do: sim.DoTimeout, Server: id})
-	if d.await(second, leads); d.err == nil && !leads() {
+	d.await(second, leads)
+	if d.err == nil && !leads() {
 		d.err = fmt.Errorf("%v did not win the first election", id)
 	}
 }

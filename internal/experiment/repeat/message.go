@@ -62,7 +62,9 @@ func (k *messageKind) find(c *sim.Cluster, servers *mapping) *sim.Message {
 		}
 		return p
 	}
-	from, to, older := counterpart(k.from), counterpart(k.to), k.older
+	from := counterpart(k.from)
+	to := counterpart(k.to)
+	older := k.older
 	var newest, ofClient *sim.Message
 	for _, m := range c.InFlight() {
 		switch {

@@ -101,7 +101,9 @@ func (r *runner) describe(a sim.Action, rates *clockRates) step {
 	s.named = s.servers.byImportance(namedBy(&a, s.message))
 	if leader := r.leaders.WorkingLeader(); leader != raft.None {
 		elected := r.leaders.since[leader]
-		s.hadLeader, s.leaderAge, s.newLeader = true, a.At-elected, elected > r.lastAction()
+		s.hadLeader = true
+		s.leaderAge = a.At - elected
+		s.newLeader = elected > r.lastAction()
 	}
 	return s
 }

@@ -91,7 +91,8 @@ func treatedAlike(c *sim.Cluster, conf *raft.Conf, a, b raft.NodeID) bool {
 // statusOf is Cluster.StatusOf, charged to the meter. Multi-Paxos copies its log for it.
 func statusOf(c *sim.Cluster, meter *budget.Meter, id raft.NodeID) (raft.Status, bool) {
 	status, up := c.StatusOf(id)
-	if meter.Spend(2); c.Config().Algorithm == sim.MultiPaxos {
+	meter.Spend(2)
+	if c.Config().Algorithm == sim.MultiPaxos {
 		meter.Spend(budget.Units(len(status.Log)))
 	}
 	return status, up
@@ -195,7 +196,8 @@ func (m *mapping) match(s *step, c *sim.Cluster, meter *budget.Meter) {
 				was.oldTerm != is.oldTerm,
 				was.logBehind != is.logBehind,
 			} {
-				if sum *= 2; differs {
+				sum *= 2
+				if differs {
 					sum++
 				}
 			}
@@ -234,7 +236,10 @@ func undoesFault(a *sim.Action) bool {
 // translate returns a step's action for the repeat. If its message has no counterpart, the cluster will refuse it.
 func (m *mapping) translate(s *step, c *sim.Cluster) sim.Action {
 	a := s.action
-	a.Server, a.From, a.To, a.Servers = m.to[a.Server], m.to[a.From], m.to[a.To], m.all(a.Servers)
+	a.Server = m.to[a.Server]
+	a.From = m.to[a.From]
+	a.To = m.to[a.To]
+	a.Servers = m.all(a.Servers)
 	a.Groups = slices.Clone(a.Groups)
 	for i, group := range a.Groups {
 		a.Groups[i] = m.all(group)

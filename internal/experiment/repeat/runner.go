@@ -155,7 +155,8 @@ func (r *runner) finish(number int, scale scale) Run {
 	add := func(o Outcome, at raft.Micros) { run.Findings = append(run.Findings, Finding{o, at}) }
 	// addAll adds the findings of a group in which a run can have several, or else the outcome for having none.
 	addAll := func(findings []Finding, none Outcome) {
-		if run.Findings = append(run.Findings, findings...); len(findings) == 0 {
+		run.Findings = append(run.Findings, findings...)
+		if len(findings) == 0 {
 			add(none, end)
 		}
 	}
@@ -175,7 +176,8 @@ func (r *runner) finish(number int, scale scale) Run {
 		add(NeverLed, end)
 	}
 	var outageEnd raft.Micros
-	if run.Outage, outageEnd = r.leaders.longestOutage(end); run.Outage > 0 {
+	run.Outage, outageEnd = r.leaders.longestOutage(end)
+	if run.Outage > 0 {
 		add(scale.duration(Outage, run.Outage), outageEnd)
 	} else if run.HadLeader {
 		add(NoOutage, end)

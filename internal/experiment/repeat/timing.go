@@ -105,7 +105,8 @@ func (r *runner) candidateChances(s *step, due raft.Micros) chance {
 	return func(c *sim.Cluster, next raft.Micros) (raft.Micros, bool) {
 		trial, before := r.mapping, during
 		trial.match(s, c, r.meter)
-		if during = trial.keepsRoles(s, c); c.Now() <= due && due < next {
+		during = trial.keepsRoles(s, c)
+		if c.Now() <= due && due < next {
 			return due, during
 		}
 		return c.Now(), during && !before
@@ -116,7 +117,8 @@ func (r *runner) candidateChances(s *step, due raft.Micros) chance {
 // original had, or is about to arrive. The age matters when the next actions are about the rest of a broadcast.
 func (r *runner) messageChances(s *step) chance {
 	return func(c *sim.Cluster, next raft.Micros) (raft.Micros, bool) {
-		if r.meter.Spend(budget.Units(len(c.InFlight())) / 8); !s.message.mayBeInFlight(c) {
+		r.meter.Spend(budget.Units(len(c.InFlight())) / 8)
+		if !s.message.mayBeInFlight(c) {
 			return 0, false
 		}
 		trial := r.mapping
@@ -173,7 +175,8 @@ func (r *runner) lookAhead(
 	defer r.foresight.Forget()
 	r.meter.Spend(copyCost + budget.Units(len(r.cluster.InFlight())))
 	c := r.foresight.Of(r.cluster, func(e *sim.Event) {
-		if r.meter.Observe(e); observe != nil {
+		r.meter.Observe(e)
+		if observe != nil {
 			observe(e)
 		}
 	})

@@ -30,7 +30,10 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	d := Describe(p, e)
 	c := &canvas{}
 	c.x, c.y = scales(r)
-	c.x.from, c.x.to, c.y.from, c.y.to = left, right, bottom, top
+	c.x.from = left
+	c.x.to = right
+	c.y.from = bottom
+	c.y.to = top
 
 	c.Text(left, 28, `font-size="18" font-weight="600"`, d.Title)
 	all := settings(d, r)
@@ -74,13 +77,18 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 
 func scales(r experiment.Result) (x, y scale) {
 	e := r.Request.Experiment
-	low, high, narrowest, widest := math.Inf(1), 0.0, math.Inf(1), 0.0
+	low := math.Inf(1)
+	high := 0.0
+	narrowest := math.Inf(1)
+	widest := 0.0
 	for _, s := range r.Series {
 		for _, at := range e.Published[s.Name] {
 			low, high = min(low, at.Value), max(high, at.Value)
 		}
 		for _, g := range s.Groups {
-			low, narrowest, widest = min(low, g.Min), min(narrowest, g.X), max(widest, g.X)
+			low = min(low, g.Min)
+			narrowest = min(narrowest, g.X)
+			widest = max(widest, g.X)
 			if e.Plot == experiment.CDF {
 				high = max(high, g.Max)
 			} else {
@@ -95,7 +103,7 @@ func scales(r experiment.Result) (x, y scale) {
 		return linear(high), linear(100)
 	case e.Plot == experiment.Chance:
 		return discrete(e.Settings), linear(100)
-	case e.X.Log && low >= 1 && narrowest >= 1 && high > low && widest > narrowest:
+	case e.X.Log && min(low, narrowest) >= 1 && high > low && widest > narrowest:
 		return logarithmic(narrowest, widest), logarithmic(low, high)
 	case measuresX(e):
 		return linear(widest), linear(high)
@@ -165,9 +173,13 @@ func (c *canvas) bars(s experiment.Series, stroke, color string, offset float64)
 func (c *canvas) curve(s experiment.Series, stroke, color string) {
 	var line []string
 	for _, g := range s.Groups {
-		low, middle, high := g.P10, g.Median, g.P90
+		low := g.P10
+		middle := g.Median
+		high := g.P90
 		if g.Chance != nil {
-			low, middle, high = g.Chance.Low, g.Chance.Percent, g.Chance.High
+			low = g.Chance.Low
+			middle = g.Chance.Percent
+			high = g.Chance.High
 		}
 		x, y := c.x.at(g.X), c.y.at(middle)
 		line = append(line, fmt.Sprintf("%.1f,%.1f", x, y))

@@ -47,7 +47,10 @@ func parseQuestion(r *http.Request) (session.WhyQuery, error) {
 		}
 		numbers[name] = n
 	}
-	q.Index, q.Term, q.Event, q.Op = raft.Index(numbers["index"]), raft.Term(numbers["term"]), numbers["event"], numbers["operation"]
+	q.Index = raft.Index(numbers["index"])
+	q.Term = raft.Term(numbers["term"])
+	q.Event = numbers["event"]
+	q.Op = numbers["operation"]
 	q.Branch, q.Command = timeline.ID(numbers["branch"]), values.Get("command")
 	if values.Has("ask") {
 		q.Question = why.Question(values.Get("ask"))
@@ -186,7 +189,8 @@ func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 	for _, c := range a.Answer.Claims {
 		o := why.Obstacle{Code: c.Code, Facts: c.Facts, Take: c.Take, Remedies: c.Remedies}
 		text := claimText{Text: p.Claim(&c), Labels: labels(c.Events, p), Lead: p.Take(&o), Deeds: deeds(c.Remedies, p), Deed: p.Remedies(&c)}
-		if body.Claims = append(body.Claims, claimBody{c, text}); c.Obstacle {
+		body.Claims = append(body.Claims, claimBody{c, text})
+		if c.Obstacle {
 			body.Obstacles = append(body.Obstacles, obstacleBody{o, text})
 		}
 	}
