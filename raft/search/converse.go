@@ -6,22 +6,22 @@ import (
 	"raftplayground/raft"
 )
 
-// A coarse schedule is made of whole conversations: an election with the votes of some, what two servers have to
-// say to each other until neither has anything more. It gets further in fewer draws than a fine one, and leaves
-// out much of what single messages can do.
+// A coarse schedule is made of whole conversations, such as an election with some of its votes, or an exchange of messages
+// between two servers. It gets further with fewer random choices than a fine schedule, but misses many orderings of
+// single messages.
 
 // talk is a kind of conversation.
 type talk int
 
 const (
-	talkElect    talk = iota // a server campaigns, and some of the others answer
-	talkExchange             // two servers talk, the newest message first
+	talkElect    talk = iota // a server campaigns, and some of the others reply
+	talkExchange             // two servers exchange messages, usually the newest first
 	talkLate                 // old messages arrive, in any order
-	talkAct                  // something happens to a server, or it is asked for something; then it may talk about it
+	talkAct                  // a server gets a fault or a request, and may then exchange messages
 	talkKinds
 )
 
-// play plays a step and keeps it if it was possible. If not, the time that it took is kept.
+// play runs a step and records it. If the step is impossible, it records only the time that passed.
 func (h *hunter) play(s Step) bool {
 	if len(h.p.Harm()) > 0 {
 		return false
@@ -42,7 +42,7 @@ func (h *hunter) wait(span raft.Micros) {
 	}
 }
 
-// waited keeps time that has passed between two steps. It does not count as a step of its own.
+// waited records time that has passed between two steps. It doesn't count as a step.
 func (h *hunter) waited(span raft.Micros) {
 	if last := len(h.steps) - 1; last >= 0 && h.steps[last].Verb == Wait {
 		h.steps[last].Millis += int(span / 1_000)
@@ -72,12 +72,12 @@ func (h *hunter) converse() {
 	}
 }
 
-// passesBy: much that is sent to a slow server, or by it, arrives late if at all.
+// passesBy decides whether to skip an exchange. Many messages to or from the slow server arrive late or never.
 func (h *hunter) passesBy(a, b raft.NodeID) bool {
 	return (a == h.slow || b == h.slow) && h.r.Happens(0.8)
 }
 
-// weighed draws a place by the weights, of which some are more than 0.
+// weighed picks a random index in proportion to the weights. At least one weight must be positive.
 func (h *hunter) weighed(weights []int64) int {
 	total := int64(0)
 	for _, w := range weights {
@@ -92,13 +92,13 @@ func (h *hunter) weighed(weights []int64) int {
 
 func (h *hunter) anyone() raft.NodeID { return raft.NodeID(h.r.Between(1, int64(h.p.c.Count()))) }
 
-// another draws a server that is not a.
+// another picks a random server other than a.
 func (h *hunter) another(a raft.NodeID) raft.NodeID {
 	n := int64(h.p.c.Count())
 	return raft.NodeID((int64(a)+h.r.Between(0, max(n-2, 0)))%n) + 1
 }
 
-// anyLeader draws one of the leaders; there can be several, of different terms.
+// anyLeader picks a random leader. There can be several, in different terms.
 func (h *hunter) anyLeader() (raft.NodeID, bool) {
 	var leaders []raft.NodeID
 	for id := raft.NodeID(1); int(id) <= h.p.c.Count(); id++ {
@@ -112,7 +112,7 @@ func (h *hunter) anyLeader() (raft.NodeID, bool) {
 	return leaders[h.r.Between(0, int64(len(leaders)-1))], true
 }
 
-// elect lets a server campaign. What a leader may do only later, a new leader is asked for at once, now and then.
+// elect makes a server campaign. Sometimes the new leader immediately gets a request that it should only serve later.
 func (h *hunter) elect(a raft.NodeID) {
 	for span := h.p.untilMayExpire(a); span > 0 && !h.p.c.Leads(a) && len(h.p.Harm()) == 0; span = h.p.untilMayExpire(a) {
 		h.wait(span/1_000*1_000 + 1_000) // longer, if its clock is slow
@@ -130,7 +130,7 @@ func (h *hunter) elect(a raft.NodeID) {
 	}
 }
 
-// mingle lets some of the others hear what a server has to say, and answer. Some messages are left for later.
+// mingle delivers a server's messages to some of the others, and their replies. Some messages stay in flight.
 func (h *hunter) mingle(a raft.NodeID) {
 	for b := raft.NodeID(1); int(b) <= h.p.c.Count(); b++ {
 		if b != a && h.r.Happens(0.6) && !h.passesBy(a, b) {
@@ -139,7 +139,7 @@ func (h *hunter) mingle(a raft.NodeID) {
 	}
 }
 
-// act plays a single step that is neither a message nor a time-out, and lets the server talk about it with another.
+// act plays one step other than a message or a timeout. The server may then exchange messages with others.
 func (h *hunter) act(a raft.NodeID) {
 	weights := h.weights
 	for i, verb := range huntVerbs {
@@ -163,7 +163,7 @@ func (h *hunter) act(a raft.NodeID) {
 	}
 }
 
-// confer lets a server talk with another, or with several.
+// confer exchanges messages between a server and one or more others.
 func (h *hunter) confer(a raft.NodeID) {
 	if h.r.Happens(0.3) {
 		h.mingle(a)
@@ -172,11 +172,11 @@ func (h *hunter) confer(a raft.NodeID) {
 	}
 }
 
-// exchange delivers so many messages between two servers in turn, as long as there are any.
+// exchange delivers up to count messages between two servers, alternating directions.
 func (h *hunter) exchange(a, b raft.NodeID, count int) {
 	speaker := a
 	for ; count > 0; count-- {
-		h.wait(pace) // for the disks, on which the next message may wait
+		h.wait(pace) // the next message may be waiting for a disk write
 		if len(h.onLink(speaker, a+b-speaker)) == 0 {
 			speaker = a + b - speaker
 		}
@@ -195,7 +195,7 @@ func (h *hunter) exchange(a, b raft.NodeID, count int) {
 	}
 }
 
-// late delivers messages that were sent from a to b at any time, in order or not, and the answers to some.
+// late delivers messages of any age from a to b, possibly out of order, and some of the replies.
 func (h *hunter) late(a, b raft.NodeID) {
 	if h.slow != raft.None && a != h.slow && h.r.Happens(0.8) {
 		b = h.slow
@@ -215,14 +215,14 @@ func (h *hunter) late(a, b raft.NodeID) {
 		if !h.play(s) || !h.r.Happens(0.5) {
 			continue
 		}
-		h.wait(pace) // for the disks, on which the next message may wait
+		h.wait(pace) // the next message may be waiting for a disk write
 		if answers := h.onLink(b, a); len(answers) > 0 {
 			h.play(stepOf(h.p.c.InFlight(), answers[len(answers)-1]))
 		}
 	}
 }
 
-// onLink finds the messages under way from one server to another, the oldest first.
+// onLink returns the indexes of the messages in flight from one server to another, oldest first.
 func (h *hunter) onLink(from, to raft.NodeID) []int {
 	var found []int
 	flights := h.p.c.InFlight()

@@ -1,9 +1,8 @@
-// Package search looks for schedules that violate a safety property: at random (Hunt), or by trying them
-// all within bounds (Explore). What it finds it makes as short as it can (Shrink).
+// Package search looks for schedules that violate a safety property. Hunt tries random schedules, Explore tries
+// all schedules within bounds, and Shrink shortens a schedule that they have found.
 //
-// A schedule is a list of Steps in a notation of one word each, in which servers are called A, B, C and so
-// on. Steps name messages by what they are, not by number: when one step is left out, the others keep their
-// meaning, and a step that is impossible when its turn comes is passed over. A Player carries the steps out
-// in a cluster in manual mode, where nothing happens by itself, and notes the actions, so that every
-// schedule is a scenario as well.
+// A schedule is a list of Steps. Each is written as one word, with the servers named A, B, C and so on. A step
+// identifies a message by its type and link, not by its ID, so it keeps its meaning when another step is removed.
+// Impossible steps are skipped. A Player runs the steps on a cluster in manual mode, where nothing happens by
+// itself. It records the actions, so every schedule can be saved as a scenario.
 package search

@@ -9,9 +9,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Bounds of an exploration. Within them everything is tried: every order in which messages can arrive, each lost
-// or not, timers that expire at any moment, and crashes. Losses need no step of their own: what has
-// arrived by the end of a schedule is all that ever arrives.
+// Bounds limits an exploration. Within the limits, Explore tries every order of message deliveries, timeouts and
+// crashes. Losing a message needs no step: any message that a schedule doesn't deliver is lost.
 type Bounds struct {
 	Config    sim.Config
 	Setup     []Step // done first, and not counted
@@ -22,26 +21,26 @@ type Bounds struct {
 	Crashes   int // before the last write is done
 	Restarts  int // with all writes done
 	Doubles   int // how many messages arrive twice
-	MaxStates int // 0: no bound
+	MaxStates int // 0 means no limit
 }
 
-// Explored is what an exploration has seen.
+// Explored is the result of an exploration.
 type Explored struct {
-	States   int   // different ones
-	ByDepth  []int // of them, those first reached after so many steps
-	Steps    int   // taken from one to another, or to the same
-	Complete bool  // no state was left out for want of depth or room
+	States   int   // distinct states
+	ByDepth  []int // how many states were first reached at each depth
+	Steps    int   // transitions, including those that leave the state unchanged
+	Complete bool  // neither Depth nor MaxStates cut the exploration short
 	Find     *Find // the shortest violation, nil if there is none
 }
 
-// reached is a state, as the step that leads to it from another one. States are kept as paths, and played again
-// when their turn comes: a cluster takes a thousand times the room.
+// reached is a state, stored as its parent and the step from there. It's replayed when needed, because a cluster
+// takes a thousand times as much memory.
 type reached struct {
 	from int32
 	step Step
 }
 
-// explorer goes breadth first, so that what it finds is as short as can be.
+// explorer searches breadth first, so the first violation that it finds is a shortest one.
 type explorer struct {
 	bounds Bounds
 	seen   map[[16]byte]struct{}
@@ -76,7 +75,7 @@ func Explore(b Bounds) (Explored, error) {
 	return x.result, nil
 }
 
-// walker is a Player with the history that the properties look back to.
+// walker is a Player with the history that the safety properties depend on.
 type walker struct {
 	*Player
 	past *past
@@ -110,7 +109,7 @@ func (x *explorer) pathTo(at int) []Step {
 	return path
 }
 
-// note keeps a state if it is new.
+// note records a state if it's new.
 func (x *explorer) note(w *walker, from int, s Step) {
 	key := x.key(w)
 	if _, ok := x.seen[key]; ok {
@@ -120,14 +119,14 @@ func (x *explorer) note(w *walker, from int, s Step) {
 	x.states = append(x.states, reached{int32(from), s})
 }
 
-// branch copies the walker, to go another way.
+// branch returns an independent copy of the walker.
 func (w *walker) branch() *walker {
 	past := w.past.clone()
 	return &walker{w.Clone(past.observe), past, w.path}
 }
 
-// expand takes every possible step from a state: a crash at once, the others when the disks have done what
-// the last step began.
+// expand takes every possible step from a state. A crash happens immediately. Other steps wait for the disk writes
+// that the previous step started.
 func (x *explorer) expand(at int) error {
 	w, err := x.play(at)
 	if err != nil {
@@ -167,13 +166,13 @@ func (x *explorer) expand(at int) error {
 	return nil
 }
 
-// renamed says that a step is one that is taken anyway, with other names: servers to which nothing has happened yet
-// can't be told from one another, so the first of them stands for all.
+// renamed reports whether a step differs from another one only in the names of the servers. Servers that no step has
+// involved yet are interchangeable, so only the first of them is tried.
 func (x *explorer) renamed(w *walker, s Step) bool {
 	if len(x.bounds.Setup) > 0 {
 		return false
 	}
-	known := raft.NodeID(0) // the servers up to here have a history
+	known := raft.NodeID(0) // the highest server that a step has involved
 	for i := range w.path {
 		known = max(known, w.path[i].Server, w.path[i].To)
 	}
@@ -239,8 +238,8 @@ func (w *walker) doubleOf(at int) bool {
 	return false
 }
 
-// key names a state: the cluster, what the properties remember of how it came about, and what is left of the
-// bounds. With 128 bits no two different ones are ever taken for one, in all likelihood.
+// key hashes a state: the cluster, the history that the properties depend on, and what is left of the bounds.
+// With 128 bits, a collision is very unlikely.
 func (x *explorer) key(w *walker) [16]byte {
 	b := w.c.AppendUntimedDigest(nil)
 	b = w.past.appendDigest(b)

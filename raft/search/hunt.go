@@ -17,7 +17,7 @@ type Find struct {
 	Seed     uint64 // of the hunt that found it
 }
 
-// Scenario is the run of a find, which ends with the step that does the harm.
+// Scenario returns the run of the schedule, which ends with the step that violates the property.
 func (f Find) Scenario() (sim.Scenario, error) {
 	p, err := NewPlayer(f.Config, nil)
 	if err != nil {
@@ -29,7 +29,7 @@ func (f Find) Scenario() (sim.Scenario, error) {
 	return p.Scenario(), nil
 }
 
-// Taken is how many steps do something; the others let time pass.
+// Taken returns the number of steps, not counting waits.
 func (f Find) Taken() int {
 	taken := 0
 	for _, s := range f.Steps {
@@ -40,10 +40,11 @@ func (f Find) Taken() int {
 	return taken
 }
 
-// Hunt tries the random schedule of a seed, with the rules broken that are given. What it varies it draws
-// once for a whole schedule (swarm testing): how many servers, which options, and how likely each kind of
-// step is, many of them not at all. Half of the schedules are fine, made of single steps; the others are coarse, made of
-// whole conversations, see converse.go. Equal arguments give equal results.
+// Hunt tries one random schedule with the given rules broken. The same arguments give the same result.
+//
+// It uses swarm testing: the number of servers, the options and the probability of each kind of step (often zero) are
+// chosen once per schedule. Half of the schedules are fine, made of single steps. The others are coarse, made of whole
+// conversations (see converse.go).
 func Hunt(seed uint64, broken ...raft.Rule) (Find, bool) {
 	return newHunter(seed, broken).hunt(seed)
 }
@@ -61,7 +62,7 @@ func (h *hunter) hunt(seed uint64) (Find, bool) {
 	return Find{}, false
 }
 
-// hunter draws the steps of one schedule.
+// hunter generates the steps of one random schedule.
 type hunter struct {
 	r       random.Source
 	cfg     sim.Config
@@ -69,16 +70,16 @@ type hunter struct {
 	steps   []Step
 	length  int
 	weights [len(huntVerbs)]int64
-	doubles float64 // how often a copy of a message stays under way
-	recent  float64 // how often one of the last messages is taken
+	doubles float64 // how often a copy of a message stays in flight
+	recent  float64 // how often one of the newest messages is picked
 	unrest  float64 // how often a timer expires though an active server leads
 	coarse  bool
-	talks   [talkKinds]int64 // of a coarse schedule: how likely each kind of conversation is
-	slow    raft.NodeID      // likewise, whom the others reach late only; None: nobody
-	deaf    bool             // the slow one hears of few elections
-	inOrder bool             // two servers that talk take up the oldest message first, not the newest
-	open    float64          // how often a server talks about what has happened to it
-	haste   float64          // how often a new leader, before anything else, does what it leads for
+	talks   [talkKinds]int64 // in a coarse schedule, the weight of each kind of conversation
+	slow    raft.NodeID      // in a coarse schedule, the server whose messages are late, or None
+	deaf    bool             // the slow server hears of few elections
+	inOrder bool             // an exchange delivers the oldest message first, not the newest
+	open    float64          // how often an exchange follows a fault or a request
+	haste   float64          // how often a new leader gets a request before anything else happens
 	opening []Step           // the first steps
 	waits   int              // steps that only say how much time passed between two others
 	active  []raft.NodeID
@@ -88,10 +89,10 @@ type hunter struct {
 
 var huntVerbs = [...]Verb{Deliver, Timeout, Beat, Crash, Restart, Propose, Again, ReadAt, LeaseRead, Snapshot, Change, Transfer, Drift, Wait}
 
-// themes are the verbs that go together with messages and timeouts in one schedule; "" are all.
+// themes are the sets of verbs that a schedule can use besides messages and timeouts. "" allows all verbs.
 var themes = [...]string{"", "", "PQ", "PQLG+", "PLD+", "C", "CP", "PSH", "H", "PX", "P"}
 
-// stages are for rules that most schedules have no use for: what they are about is always in play.
+// stages has setups for the rules that most schedules never exercise. Each turns on the feature that its rule protects.
 var stages = map[raft.Rule]stage{
 	raft.RuleAckVerified:         {theme: "H", servers: 3, set: emptyHeartbeats, deaf: true},
 	raft.RuleCommitOwnTerm:       {theme: elections, servers: 3, set: entryByEntry},
@@ -112,7 +113,7 @@ var stages = map[raft.Rule]stage{
 	raft.RuleStaleAppendReply:    {theme: "P", servers: 5, set: unbound, opening: lateAnswer},
 }
 
-// lateAnswer leaves B's acknowledgement of A's entry 2 under way, while C has become the leader and replaced A's log.
+// lateAnswer leaves B's acknowledgment of A's entry 2 in flight, while C has become the leader and replaced A's log.
 const lateAnswer = "TA vA>B vA>C gB>A gC>A aA>B kB>A PA aA>B TC vC>D vC>E gD>C gE>C aC>A"
 
 // elections is a theme without any verb of its own.
@@ -123,13 +124,13 @@ type stage struct {
 	servers int
 	set     func(*sim.Config)
 	deaf    bool   // one server is slow, and hears of few elections
-	backlog bool   // one server is slow, and messages between two arrive in the order in which they were sent
-	opening string // the first steps of every schedule, where chance would seldom get that far
+	backlog bool   // one server is slow, and exchanges deliver messages in the order in which they were sent
+	opening string // the first steps of every schedule, for a state that random steps rarely reach
 }
 
 func leases(cfg *sim.Config) { cfg.CheckQuorum, cfg.LeaderLease = true, true }
 
-// longLeases are so long that whole conversations fit into one.
+// longLeases makes a lease long enough to span whole conversations.
 func longLeases(cfg *sim.Config) {
 	leases(cfg)
 	cfg.ElectionTimeout = longReigns
@@ -140,13 +141,13 @@ func slowClocks(cfg *sim.Config) {
 	cfg.ClockDrift = halfAsFast
 }
 
-// halfAsFast is how far clocks may run apart where they do, in parts per million: some run at half of true time.
+// halfAsFast is the clock drift, in parts per million, that allows a clock to run at half speed.
 const halfAsFast = 500_000
 
 var longReigns = [2]raft.Micros{1_500_000, 3_000_000}
 
 func chunks(cfg *sim.Config)  { cfg.SnapshotChunk = 8 }
-func unbound(cfg *sim.Config) { cfg.CheckQuorum, cfg.LeaderLease = false, false } // to any leader
+func unbound(cfg *sim.Config) { cfg.CheckQuorum, cfg.LeaderLease = false, false } // voters aren't bound to a leader
 
 func emptyHeartbeats(cfg *sim.Config) {
 	unbound(cfg)
@@ -158,7 +159,7 @@ func entryByEntry(cfg *sim.Config) {
 	cfg.MaxEntriesPerAppend = 1
 }
 
-// longAppends hold more than a snapshot that is taken after they were sent, and may be overtaken by it.
+// longAppends lets an AppendEntries hold more entries than a later snapshot, which may overtake it.
 func longAppends(cfg *sim.Config) {
 	unbound(cfg)
 	cfg.MaxEntriesPerAppend, cfg.EmptyHeartbeats = 0, false
@@ -196,18 +197,18 @@ func newHunter(seed uint64, broken []raft.Rule) *hunter {
 	return h
 }
 
-// draw draws how likely the steps of a theme are, and the habits of the schedule.
+// draw chooses the weights of a theme's steps, and the schedule's other probabilities.
 func (h *hunter) draw(theme string, least int64, staged stage) {
 	for i, verb := range huntVerbs {
 		switch {
-		case verb == Drift && h.cfg.LeaderLease && h.cfg.ClockDrift == 0: // leases trust that no clock drifts
+		case verb == Drift && h.cfg.LeaderLease && h.cfg.ClockDrift == 0: // these leases assume that no clock drifts
 		case verb == Deliver:
 			h.weights[i] = h.among(40, 80)
 		case verb == Timeout:
 			h.weights[i] = h.among(2, 4, 8)
 		case theme == "" || strings.ContainsRune(theme, rune(verb)):
 			h.weights[i] = max(h.among(0, 2, 6), least)
-		case verb == Wait && h.cfg.LeaderLease && !h.coarse: // else nobody may campaign after the first
+		case verb == Wait && h.cfg.LeaderLease && !h.coarse: // without waits, leases block every election after the first
 			h.weights[i] = 4
 		}
 	}
@@ -220,7 +221,7 @@ func (h *hunter) draw(theme string, least int64, staged stage) {
 	}
 	h.open = float64(h.among(0, 30, 70)) / 100
 	h.inOrder, h.deaf = staged.backlog, staged.deaf
-	h.opening, _ = Parse(staged.opening) // of the table above: TestFinds plays them
+	h.opening, _ = Parse(staged.opening) // the openings are constants, and TestFinds plays them
 	h.haste = float64(h.among(0, 50)) / 100
 	for i := range h.talks {
 		h.talks[i] = h.among(1, 3, 6)
@@ -228,7 +229,7 @@ func (h *hunter) draw(theme string, least int64, staged stage) {
 	h.talks[talkElect] = h.among(1, 2, 5)
 }
 
-// run plays random steps until there is harm, or there have been enough.
+// run plays random steps until a safety property is violated or the schedule is long enough.
 func (h *hunter) run(p *Player) {
 	h.p = p
 	for _, s := range h.opening {
@@ -245,7 +246,7 @@ func (h *hunter) run(p *Player) {
 
 func (h *hunter) among(values ...int64) int64 { return values[h.r.Between(0, int64(len(values)-1))] }
 
-// next draws a step; it need not be possible.
+// next picks a random step, which may be impossible.
 func (h *hunter) next() (Step, bool) {
 	h.left--
 	if h.left <= 0 {
@@ -254,7 +255,7 @@ func (h *hunter) next() (Step, bool) {
 	return h.step(huntVerbs[h.weighed(h.weights[:])])
 }
 
-// step draws a step of a kind for an active server.
+// step picks a random step with this verb for an active server.
 func (h *hunter) step(verb Verb) (Step, bool) {
 	s := Step{Verb: verb, Server: h.active[h.r.Between(0, int64(len(h.active)-1))]}
 	switch s.Verb {
@@ -286,7 +287,7 @@ func (h *hunter) step(verb Verb) (Step, bool) {
 	return s, true
 }
 
-// attend draws the servers that something happens to for the next steps: as if the others were cut off.
+// attend picks the servers that are active in the next steps. The others behave as if they were cut off.
 func (h *hunter) attend() {
 	h.left = h.r.Between(1, h.span)
 	h.active = h.active[:0]
@@ -313,7 +314,7 @@ func (h *hunter) byLeader(s Step) (Step, bool) {
 	return s, false
 }
 
-// message draws one between active servers.
+// message picks a random message between active servers.
 func (h *hunter) message() (Step, bool) {
 	flights := h.p.c.InFlight()
 	var possible []int
@@ -335,7 +336,7 @@ func (h *hunter) message() (Step, bool) {
 	return s, true
 }
 
-// stepOf names a message under way.
+// stepOf returns the step that delivers a message in flight.
 func stepOf(flights []*sim.Message, at int) Step {
 	from, to, _ := between(flights[at])
 	s := Step{Verb: Deliver, Server: from, To: to, Type: typeOf(flights[at])}
@@ -347,7 +348,7 @@ func stepOf(flights []*sim.Message, at int) Step {
 	return s
 }
 
-// target draws a configuration for the leader to change to.
+// target picks a random configuration for the leader to change to.
 func (h *hunter) target(leader raft.NodeID) raft.Conf {
 	status, _ := h.p.c.StatusOf(leader)
 	now := status.Conf
@@ -360,7 +361,7 @@ func (h *hunter) target(leader raft.NodeID) raft.Conf {
 		return slices.DeleteFunc(ids, func(other raft.NodeID) bool { return other == id })
 	}
 	switch h.r.Between(0, 3) {
-	case 0, 1: // in or out
+	case 0, 1: // add or remove a server
 		member := slices.Contains(now.Members(), id)
 		to.Voters, to.Learners = remove(to.Voters), remove(to.Learners)
 		if !member {

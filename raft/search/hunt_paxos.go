@@ -11,10 +11,10 @@ func HuntPaxos(seed uint64, broken ...paxos.Rule) (Find, bool) {
 	return newPaxosHunter(seed, broken).hunt(seed)
 }
 
-// paxosThemes are what the steps of a schedule are about, besides messages and timeouts: writes, heartbeats, crashes and reads.
+// paxosThemes is like themes. Its verbs are writes, heartbeats, crashes and reads.
 var paxosThemes = [...]string{"P", "P", "PH", "PX", "PXRHQ"}
 
-// paxosStages are like stages. The openings leave a server that was promised or told something twice, or has forgotten it.
+// paxosStages is like stages. Its openings set up a stale or duplicate reply, or a crash during a disk write.
 var paxosStages = map[paxos.Rule]stage{
 	paxos.RulePromiseHigher:  {theme: "P", servers: 3},
 	paxos.RuleStalePromise:   {theme: "P", servers: 3},

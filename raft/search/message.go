@@ -6,15 +6,15 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Type is a type of message, where a reply that grants and one that refuses are two. A message of Multi-Paxos that has a counterpart in
-// Raft is of its type, so that one schedule can be played with either algorithm.
+// Type is a type of message. Granting and refusing replies are different types. A Multi-Paxos message has the type of its
+// Raft counterpart, if there is one, so that a schedule can be played with either algorithm.
 type Type struct {
 	Kind    raft.MessageKind
 	Success bool
 	Paxos   paxos.MessageKind // Chosen, Ask
 }
 
-// messageLetters are those of the notation.
+// messageLetters has each message type's letter in the notation.
 var messageLetters = map[byte]Type{
 	'v': {Kind: raft.RequestVote},
 	'g': {Kind: raft.RequestVoteReply, Success: true},
@@ -59,7 +59,7 @@ func typeOf(m *sim.Message) Type {
 	return Type{Paxos: m.Paxos.Kind}
 }
 
-// between returns the servers that a message is between. A message to or from a client is not between servers.
+// between returns a message's sender and receiver. ok is false if either is a client.
 func between(m *sim.Message) (from, to raft.NodeID, ok bool) {
 	if m.Paxos != nil {
 		return m.Paxos.From, m.Paxos.To, true
@@ -67,7 +67,7 @@ func between(m *sim.Message) (from, to raft.NodeID, ok bool) {
 	return m.Raft.From, m.Raft.To, m.Raft.Kind != 0
 }
 
-// isLike reports whether a message goes the same way as another, and is of the same type.
+// isLike reports whether two messages have the same sender, receiver and type.
 func isLike(a, b *sim.Message) bool {
 	fromA, toA, ok := between(a)
 	fromB, toB, _ := between(b)

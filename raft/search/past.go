@@ -9,12 +9,12 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// past is what the properties remember of a run: who was elected and with which log, which entries there were
-// and what each followed, what was committed when, and what was applied. The same facts and the same
-// cluster can only be violated by the same events, whatever the order in which the facts came about.
+// past is the history that the safety properties depend on: each leader and its log, each entry and its predecessor, and
+// what was committed and applied. The order of these facts doesn't matter: two runs with the same facts and the same
+// cluster state can have the same violations from then on.
 type past struct {
 	facts map[uint64]struct{}
-	sum   uint64 // of the facts: a digest of the set
+	sum   uint64 // of the facts' hashes, so it doesn't depend on their order
 	logs  map[raft.NodeID][]raft.Term
 	terms map[raft.NodeID]raft.Term
 }
@@ -33,7 +33,7 @@ func (p *past) clone() *past {
 
 func (p *past) appendDigest(b []byte) []byte { return binary.BigEndian.AppendUint64(b, p.sum) }
 
-// observe takes in an event.
+// observe records an event.
 func (p *past) observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.TermChanged:
@@ -101,7 +101,7 @@ func (p *past) fact(data []byte, numbers ...uint64) {
 	h.Write(b)
 	h.Write(data)
 	sum := h.Sum64()
-	sum = (sum ^ sum>>30) * 0xbf58476d1ce4e5b9 // sums of such hashes are to differ
+	sum = (sum ^ sum>>30) * 0xbf58476d1ce4e5b9 // mix the bits, so that sums of hashes rarely collide
 	sum = (sum ^ sum>>27) * 0x94d049bb133111eb
 	if _, known := p.facts[sum]; !known {
 		p.facts[sum] = struct{}{}

@@ -10,11 +10,11 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// pace is the time between two steps. It is longer than a disk's write in Config, so that a step
-// finds the writes of the one before it done, unless it is a Crash.
+// pace is the time between two steps. It's longer than a disk write in Config, so a step's writes finish before the next
+// step, unless that is a Crash.
 const pace raft.Micros = 10_000
 
-// Config is a cluster for schedules: writes take a tenth of the time between steps.
+// Config returns a Raft configuration for schedules. A disk write takes a tenth of the time between steps.
 func Config(servers int, broken ...raft.Rule) sim.Config {
 	cfg := sim.DefaultConfig()
 	cfg.Servers = servers
@@ -25,7 +25,7 @@ func Config(servers int, broken ...raft.Rule) sim.Config {
 	return cfg
 }
 
-// PaxosConfig is the same for servers that run Multi-Paxos.
+// PaxosConfig is like Config, for Multi-Paxos.
 func PaxosConfig(servers int, broken ...paxos.Rule) sim.Config {
 	cfg := Config(servers)
 	cfg.Algorithm = sim.MultiPaxos
@@ -35,7 +35,7 @@ func PaxosConfig(servers int, broken ...paxos.Rule) sim.Config {
 	return cfg
 }
 
-// Player carries out steps in a cluster in manual mode.
+// Player runs steps on a cluster in manual mode.
 type Player struct {
 	c      drive.Driver
 	writes int
@@ -58,7 +58,7 @@ func NewPlayer(cfg sim.Config, observe func(*sim.Event)) (*Player, error) {
 	return p, nil
 }
 
-// Cluster is where the steps are carried out.
+// Cluster returns the cluster that the steps run on.
 func (p *Player) Cluster() *sim.Cluster { return p.c.Cluster }
 
 // Clone copies the Player with its cluster; the copy's events go to observe.
@@ -68,13 +68,13 @@ func (p *Player) Clone(observe func(*sim.Event)) *Player {
 	return &Player{c: c, writes: p.writes}
 }
 
-// Scenario is the run so far.
+// Scenario returns the run so far.
 func (p *Player) Scenario() sim.Scenario { return p.c.Scenario(p.c.Actions) }
 
 // Do performs an action that the notation has no step for, such as breaking a rule. No time passes.
 func (p *Player) Do(a sim.Action) error { return p.c.Act(a) }
 
-// Play carries out one step; it is false, and nothing but the time has changed, if the step is impossible.
+// Play runs one step. If the step is impossible, it returns false, and only the time has changed.
 func (p *Player) Play(s Step) bool {
 	switch s.Verb {
 	case Crash:
@@ -85,26 +85,26 @@ func (p *Player) Play(s Step) bool {
 		p.c.RunUntil(p.c.Now() + pace)
 	}
 	done := p.carryOut(s)
-	p.c.AnswerClients() // the clients' own network is not what is tried out
+	p.c.AnswerClients() // schedules don't vary the delivery of replies to clients
 	return done
 }
 
-// harm are the properties that matter by themselves: what Raft promises, and what a log must never be. The
-// others say of each server that it keeps the rules, and of course fall when one is broken.
+// harm lists the properties that a search tries to violate: Raft's guarantees and the invariants of a log. The others
+// only check that each server follows the rules, so breaking a rule violates them trivially.
 var harm = []string{
 	string(check.ElectionSafety), string(check.LeaderAppendOnly), string(check.LogMatching), string(check.LeaderCompleteness),
 	string(check.StateMachineSafety), string(check.CommittedStays), string(check.TermsInOrder), string(check.Linearizability), string(check.OneValueASlot),
 }
 
-// ExactlyOnce says: a client's command takes effect once (dissertation §6.3).
+// ExactlyOnce is the property that a client's command takes effect once (dissertation §6.3).
 //
-// Deprecated: clients see it where this falls, so Harm names it as check.Linearizability.
+// Deprecated: Clients can observe a violation, so Harm reports it as check.Linearizability.
 const ExactlyOnce = "exactlyOnce"
 
-// Harm names the properties of harm that have fallen, the first one first.
+// Harm returns the safety guarantees that have been violated, earliest first.
 func (p *Player) Harm() []string { return harmed(p.c.Cluster) }
 
-// fallen says whether a property has fallen, of harm or not.
+// fallen reports whether a property has been violated, even one that isn't listed in harm.
 func (p *Player) fallen(property string) bool {
 	return slices.ContainsFunc(p.c.Violations(), func(v sim.Violation) bool { return v.Property == property })
 }
@@ -119,8 +119,8 @@ func harmed(c *sim.Cluster) []string {
 	return found
 }
 
-// PlayAll carries out steps until there is harm, and says how many that took. The steps passed over are given
-// by their places.
+// PlayAll runs steps until a safety guarantee is violated. It returns how many steps that took, and the indexes of
+// those that it skipped.
 //
 // Deprecated: Call [Player.Play] for each step, and check [Player.Harm] between steps.
 func (p *Player) PlayAll(steps []Step) (taken int, passed []int) {
@@ -165,11 +165,11 @@ func (p *Player) carryOut(s Step) bool {
 	return false
 }
 
-// mayExpire: a lease trusts the clocks (dissertation §6.4.1). With leases on, the election timer of a server that may
-// have promised something to a leader does not expire before its time, whatever a schedule asks for.
+// mayExpire reports whether a schedule may fire a server's election timer. Leases rely on clocks (dissertation §6.4.1), so
+// with leases on, the timer of a server that may have heard from a leader must not expire early.
 func (p *Player) mayExpire(id raft.NodeID) bool { return p.untilMayExpire(id) <= 0 }
 
-// untilMayExpire is how long that takes by the server's own clock.
+// untilMayExpire returns the time until mayExpire is true, on the server's own clock.
 func (p *Player) untilMayExpire(id raft.NodeID) raft.Micros {
 	status, ok := p.c.StatusOf(id)
 	o := p.c.Config()
@@ -180,7 +180,7 @@ func (p *Player) untilMayExpire(id raft.NodeID) raft.Micros {
 	return status.Election.Set + o.ElectionTimeout[0] - now
 }
 
-// leads says whether a server leads, and no other leads a later term: the cluster's actions go to that one.
+// leads reports whether a server is the leader with the highest term, which is where the cluster sends actions.
 func (p *Player) leads(id raft.NodeID) bool {
 	for other := raft.NodeID(1); int(other) <= p.c.Count(); other++ {
 		if p.c.Leads(other) && p.c.Term(other) > p.c.Term(id) {
@@ -234,7 +234,7 @@ func (p *Player) deliver(m *sim.Message, keep bool) bool {
 	return p.c.Deliver(m)
 }
 
-// change finds the action that leads from the leader's configuration to the step's.
+// change performs the action that turns the leader's configuration into the step's.
 func (p *Player) change(s Step) bool {
 	if !p.leads(s.Server) {
 		return false
@@ -264,7 +264,7 @@ func (p *Player) change(s Step) bool {
 	return false
 }
 
-// missing are those of a that are not in b.
+// missing returns the servers that are in a but not in b.
 func missing(a, b []raft.NodeID) []raft.NodeID {
 	return slices.DeleteFunc(slices.Clone(a), func(id raft.NodeID) bool { return slices.Contains(b, id) })
 }

@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Shrink makes a find as short as it can, by leaving out steps (delta debugging), then servers and options,
-// as long as the same property falls. No single step of the result can be left out.
+// Shrink shortens a schedule by removing steps (delta debugging), then servers and options, as long as it still
+// violates the same property. No single step of the result can be removed.
 func Shrink(f Find) Find {
 	for {
 		before, cfg := Format(f.Steps), f.Config
@@ -21,8 +21,8 @@ func Shrink(f Find) Find {
 	}
 }
 
-// try plays a changed find. If the same property falls, it gives the find without the steps that were not
-// possible or came too late.
+// try plays a modified schedule. If it violates the same property, try returns it without the impossible steps and
+// those after the violation.
 func (f Find) try(cfg sim.Config, steps []Step) (Find, bool) {
 	if cfg.Validate() != nil {
 		return f, false
@@ -41,14 +41,14 @@ func (f Find) try(cfg sim.Config, steps []Step) (Find, bool) {
 			continue
 		}
 		if len(played) <= i {
-			return f.try(cfg, played) // a step that is passed over takes its time, and a disk may need that
+			return f.try(cfg, played) // a skipped step still takes time, which a disk write may have needed
 		}
 		return Find{cfg, played, f.Property, f.Seed}, true
 	}
 	return f, false
 }
 
-// shorten leaves out runs of steps, long ones first.
+// shorten removes consecutive steps, trying long ranges first.
 func (f Find) shorten() Find {
 	for size := len(f.Steps) / 2; size > 0; {
 		found := false
@@ -67,7 +67,8 @@ func (f Find) shorten() Find {
 	return f
 }
 
-// renumber leaves out single steps that make servers send something: then a later step means an older message, of any server or of one.
+// renumber tries to remove single steps that send messages. To compensate, it lowers Nth in later steps, first for all
+// senders and then for one at a time.
 func (f Find) renumber() Find {
 	for from := raft.None; int(from) <= f.Config.Servers; from++ {
 		for at := 0; at < len(f.Steps); at++ {
@@ -91,7 +92,7 @@ func (f Find) renumber() Find {
 	return f
 }
 
-// simplify takes the oldest message instead of a later one, no copies, fewer servers, the usual options.
+// simplify tries the oldest message instead of a later one, no duplicates, fewer servers and the default options.
 func (f Find) simplify() Find {
 	for i := range f.Steps {
 		for _, change := range []func(*Step){
@@ -120,7 +121,7 @@ func (f Find) simplify() Find {
 	drifts := slices.ContainsFunc(f.Steps, func(s Step) bool { return s.Verb == Drift })
 	for _, change := range []func(*sim.Config){
 		func(c *sim.Config) {
-			if !drifts { // else the lease would not allow for it
+			if !drifts { // a lease has to allow for the schedule's drift
 				c.ClockDrift = 0
 			}
 		},

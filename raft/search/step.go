@@ -17,38 +17,38 @@ const (
 	Timeout Verb = 'T'
 	// Beat: HA, A's heartbeat timer expires.
 	Beat Verb = 'H'
-	// Crash: XA, A crashes before the write that it has just begun is done, and starts again.
+	// Crash: XA, A crashes before its latest write finishes, and restarts.
 	Crash Verb = 'X'
-	// Restart: RA, A crashes with all its writes done, and starts again.
+	// Restart: RA, A crashes after all its writes finish, and restarts.
 	Restart Verb = 'R'
-	// Propose: PA, a client's write reaches A. PA+ leaves a copy of the request under way.
+	// Propose: PA, a client's write reaches A. PA+ leaves a copy of the request in flight.
 	Propose Verb = 'P'
-	// Again: pA, a request under way to A reaches it.
+	// Again: pA, a request in flight reaches A.
 	Again Verb = 'p'
 	// ReadAt: QA, a client's read reaches A.
 	ReadAt Verb = 'Q'
-	// LeaseRead: LA, the same, of level lease.
+	// LeaseRead: LA, a client's lease read reaches A.
 	LeaseRead Verb = 'L'
 	// Snapshot: SA, A takes a snapshot.
 	Snapshot Verb = 'S'
-	// Change: CA={AB}, A changes the configuration; learners are small letters; CA={ABC+ADE} goes from ABC
-	// to ADE through a joint one.
+	// Change: CA={AB}, A changes the configuration. Learners are lowercase. CA={ABC+ADE} goes from ABC
+	// to ADE through a joint configuration.
 	Change Verb = 'C'
 	// Transfer: GA>B, A hands its leadership over to B.
 	Transfer Verb = 'G'
 	// Drift: DA=1.1, A's clock runs at 1.1 times true time from now on.
 	Drift Verb = 'D'
-	// Wait: +100, so many milliseconds pass.
+	// Wait: +100, 100 milliseconds pass.
 	Wait Verb = '+'
 	// Deliver: vA>B, the oldest RequestVote from A reaches B; vA>B#2 the next oldest; vA>B+ leaves a
-	// copy under way. Each type of message has its letter, see messageLetters.
+	// copy in flight. See messageLetters for the letter of each message type.
 	Deliver Verb = 'm'
 )
 
 // Step is one step of a schedule.
 type Step struct {
 	Verb   Verb
-	Server raft.NodeID // who; of a message, the sender
+	Server raft.NodeID // the server that acts, or a message's sender
 	To     raft.NodeID // Deliver, Transfer
 	Type   Type        // Deliver
 	Nth    int         // Deliver: 0 is the oldest
@@ -58,7 +58,7 @@ type Step struct {
 	Rate   float64     // Drift
 }
 
-// String gives the notation.
+// String returns the step in the notation.
 func (s Step) String() string {
 	var b strings.Builder
 	switch s.Verb {
@@ -112,7 +112,7 @@ func Format(steps []Step) string {
 	return strings.Join(words, " ")
 }
 
-// mentions says whether a step needs a server.
+// mentions reports whether a step involves a server.
 func (s *Step) mentions(id raft.NodeID) bool {
 	return s.Server == id || s.To == id || slices.Contains(s.Conf.Members(), id)
 }

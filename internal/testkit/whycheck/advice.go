@@ -127,7 +127,8 @@ func (r *Run) wouldBeFaster(c *claim) bool {
 	later := slices.DeleteFunc(slices.Clone(r.given), func(a sim.Action) bool { return a.At < c.At || a.At > c.At+c.Longest })
 	// Several reads can share an instant. Operations are numbered in the order of their commands.
 	earlier := r.past.count(func(e *event) bool {
-		return e.kind == sim.Invoked && e.at == c.At && e.operation.ID < o.ID && e.operation.Op == "read" && !e.operation.Workload
+		isUserRead := e.kind == sim.Invoked && e.operation.Op == "read" && !e.operation.Workload
+		return isUserRead && e.at == c.At && e.operation.ID < o.ID
 	})
 	for i := range later {
 		if later[i].Do == "read" {
@@ -160,7 +161,8 @@ func (a *answer) ways() (ways [][]command, ok bool) {
 				longer = append(longer, slices.Concat(way, choice))
 			}
 		}
-		if ways = longer; len(o.Remedies) > 0 && o.Take == 0 || len(ways) == 0 {
+		ways = longer
+		if len(o.Remedies) > 0 && o.Take == 0 || len(ways) == 0 {
 			return nil, false
 		}
 	}
@@ -193,7 +195,10 @@ func (r *Run) minimal(a *answer, tested *claim) bool {
 			// A restart completes a crash or a wipe, and the lossy links of a server are one repair too.
 			if i > 0 && (c.Code == "lossy" || remedy.Do == "restart" && c.Remedies[i-1].Server == remedy.Server) {
 				steps[len(steps)-1] = append(steps[len(steps)-1], remedy)
-			} else if steps = append(steps, []command{remedy}); c.Kind == "cause" {
+				continue
+			}
+			steps = append(steps, []command{remedy})
+			if c.Kind == "cause" {
 				repairs++
 			}
 		}
@@ -252,9 +257,11 @@ func (r *Run) harms(a *answer) (harmful []string) {
 func (r *Run) originalOf(a *answer, remedy *command) *sim.Operation {
 	found := r.past.last(func(e *event) bool {
 		o := &e.operation
-		return e.kind == sim.Invoked && o.Key == remedy.Key && (o.ID == a.Operation || a.Operation == 0 && slices.ContainsFunc(a.Claims, func(c claim) bool {
-			return o.ID == c.Operation || carries(&raft.Entry{Data: c.Data}, o)
-		}))
+		if e.kind != sim.Invoked || o.Key != remedy.Key {
+			return false
+		}
+		mentions := func(c claim) bool { return o.ID == c.Operation || carries(&raft.Entry{Data: c.Data}, o) }
+		return o.ID == a.Operation || a.Operation == 0 && slices.ContainsFunc(a.Claims, mentions)
 	})
 	if found == nil {
 		return nil

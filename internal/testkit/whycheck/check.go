@@ -169,7 +169,8 @@ func (p *present) holds(a *answer, c *claim) bool {
 	case "present", "cause":
 		return p.is(c)
 	case "future":
-		return (c.At == 0 || c.In == c.At-p.Now()) && p.happens(c) && (len(c.Remedies) == 0 || p.savesTime(a, c))
+		timesAgree := c.At == 0 || c.In == c.At-p.Now()
+		return timesAgree && p.happens(c) && (len(c.Remedies) == 0 || p.savesTime(a, c))
 	case "tested":
 		return c.Code == "fixed" && (c.Reason == "unreduced" || (c.Reason == "urgent") == (slices.Max(c.Delays) == 0) && p.minimal(a, c))
 	case "rule":

@@ -55,7 +55,8 @@ func (r *Run) justifies(l log, e *event, entry *raft.Entry) bool {
 	for _, s := range l {
 		stored := s.entry(index)
 		isCopy := stored != nil && stored.Term == e.Term && (last == nil || bytes.Equal(stored.Data, last.Data)) // a term can have two leaders
-		if stores(&s) && s.kind != sim.Chosen && isCopy || s.kind == sim.Installed && s.Index >= index {
+		inSnapshot := s.kind == sim.Installed && s.Index >= index
+		if stores(&s) && s.kind != sim.Chosen && isCopy || inSnapshot {
 			holders[s.server] = true
 		}
 	}

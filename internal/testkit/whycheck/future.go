@@ -122,7 +122,10 @@ func hasQuorum(c *sim.Cluster, id raft.NodeID) bool {
 // commitsWrite reports whether a leader that has lasted until a time then still commits something, before the end.
 func commitsWrite(from *sim.Cluster, id raft.NodeID, at, end raft.Micros) (committed bool) {
 	c := from.Clone(func(e *sim.Event) {
-		committed = committed || e.Server == id && e.At >= at && e.Reason == "counted" && (e.Kind == sim.Committed || e.Kind == sim.Chosen)
+		countsMajority := e.Reason == "counted" && (e.Kind == sim.Committed || e.Kind == sim.Chosen)
+		if countsMajority && e.Server == id && e.At >= at {
+			committed = true
+		}
 	})
 	c.RunUntil(at)
 	if !hasQuorum(c, id) || c.Do(sim.Action{At: at, Do: "write", Key: "probe", Value: new("1"), To: id}) != nil {
@@ -136,7 +139,9 @@ func commitsWrite(from *sim.Cluster, id raft.NodeID, at, end raft.Micros) (commi
 }
 
 func isStep(c *claim, e *event) bool {
-	from, to, kind := c.Peer.String(), c.Server.String(), sim.Delivered
+	from := c.Peer.String()
+	to := c.Server.String()
+	kind := sim.Delivered
 	switch c.Reason {
 	case "writing":
 		return e.is(sim.Persisted, c.Server)
@@ -150,7 +155,9 @@ func isStep(c *claim, e *event) bool {
 	default:
 		return false
 	}
-	return e.kind == kind && e.from == from && e.to == to && e.name == c.Type && (kind == sim.Sent || e.id == c.Message)
+	sameLink := e.from == from && e.to == to
+	sameMessage := e.name == c.Type && (kind == sim.Sent || e.id == c.Message)
+	return e.kind == kind && sameLink && sameMessage
 }
 
 func give(c *sim.Cluster, cmd command) error {
@@ -242,13 +249,16 @@ func (p *pursuit) observe(e *sim.Event) {
 			seen = p.matches(e.Entry, &p.facts)
 			p.spoiled = p.spoiled || !seen
 		}
-		p.spoiled = p.spoiled || p.Code == "catchUp" && p.LogTerm != 0 && e.Entry.Index == p.Index && !p.matches(e.Entry, &p.facts)
+		if p.Code == "catchUp" && p.LogTerm != 0 && e.Entry.Index == p.Index && !p.matches(e.Entry, &p.facts) {
+			p.spoiled = true
+		}
 		seen = seen || p.Code == "effect" && carries(e.Entry, p.subject)
 	case sim.RoleChanged:
 		seen = p.Code == "campaign" && e.Server == p.Server && (e.Fact.Role == raft.Candidate || e.Fact.Role == raft.PreCandidate)
 		p.terms[e.Server] = term{}
 	case sim.VoteDecided:
-		seen = p.Code == "vote" && e.Server == p.Server && e.Fact.Peer == p.Peer && e.Fact.Granted && e.Fact.Message != raft.PreVote
+		grantsVote := e.Fact.Granted && e.Fact.Message != raft.PreVote
+		seen = p.Code == "vote" && e.Server == p.Server && e.Fact.Peer == p.Peer && grantsVote
 	case sim.Promised:
 		seen = p.Code == "vote" && e.Server == p.Server && e.Paxos.Peer == p.Peer && e.Paxos.OK
 	case sim.Appended, sim.Accepted, sim.Chosen:
@@ -285,7 +295,10 @@ func (p *pursuit) met(next *raft.Micros) bool {
 		if at := slices.IndexFunc(s.Log, func(e raft.Entry) bool { return e.Index == p.Index }); p.LogTerm != 0 && at >= 0 && !p.matches(&s.Log[at], &p.facts) {
 			return false // the goal is about one entry, not about its index
 		}
-		return up && p.Reason != "moving" && (s.CommitIndex >= p.Index || p.Code == "settle" && lastIndex(&s) < p.Index)
+		if !up || p.Reason == "moving" {
+			return false
+		}
+		return s.CommitIndex >= p.Index || p.Code == "settle" && lastIndex(&s) < p.Index
 	case "voter":
 		s, _ := c.StatusOf(p.Server)
 		return talk(c, p.Server, p.Server) && s.Campaigns

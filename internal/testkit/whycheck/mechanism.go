@@ -28,18 +28,22 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 			return e.kind == sim.Delivered && e.from == c.Client && e.at == reply.at || r.SettingsOf(c.Server).WaitForDisk
 		}), true
 	case "skipped":
-		return last.is(sim.Applied, c.Server) && last.reason == "again" && last.Entries[0].Index == c.Index && carries(&last.Entries[0], o) &&
-			uint64(r.copies(o, "again")) == c.Count &&
-			r.past.has(func(e *event) bool {
-				return e.kind == sim.Applied && e.entry(c.PeerIndex) != nil && carries(&e.Entries[0], o)
-			}), true
+		skipsCopy := last.is(sim.Applied, c.Server) && last.reason == "again" &&
+			last.Entries[0].Index == c.Index && carries(&last.Entries[0], o)
+		appliesOriginal := func(e *event) bool {
+			return e.kind == sim.Applied && e.entry(c.PeerIndex) != nil && carries(&e.Entries[0], o)
+		}
+		return skipsCopy && uint64(r.copies(o, "again")) == c.Count && r.past.has(appliesOriginal), true
 	case "adopted":
 		from, before := cmp.Or(c.Peer, c.Server), r.past.before(last)
-		return last.is(sim.Proposed, c.Server) && last.Term == c.LogTerm && r.matches(last.entry(c.Index), &c.facts) && c.PeerTerm < c.LogTerm &&
-			before.has(func(e *event) bool {
-				return e.server == from && stores(e) && r.matches(e.entry(c.Index), &c.facts) && e.entry(c.Index).Term == c.PeerTerm
-			}) &&
-			(c.Peer == raft.None || before.has(func(e *event) bool { return e.is(sim.Promised, from) && e.Granted && e.Term == c.LogTerm })), true
+		proposed := last.is(sim.Proposed, c.Server) && last.Term == c.LogTerm && r.matches(last.entry(c.Index), &c.facts)
+		accepted := before.has(func(e *event) bool {
+			return e.server == from && stores(e) && r.matches(e.entry(c.Index), &c.facts) && e.entry(c.Index).Term == c.PeerTerm
+		})
+		promised := c.Peer == raft.None || before.has(func(e *event) bool {
+			return e.is(sim.Promised, from) && e.Granted && e.Term == c.LogTerm
+		})
+		return proposed && c.PeerTerm < c.LogTerm && accepted && promised, true
 	case "transferFailed":
 		return r.failedTransfer(c, first, last), true
 	}
@@ -51,13 +55,17 @@ func (r *Run) countedCopies(c *claim, e *event) bool {
 	index, before := cmp.Or(c.PeerIndex, c.Index), r.past.before(e)
 	hadIt := func(id raft.NodeID) bool {
 		return before.has(func(s *event) bool {
-			return s.server == id && (stores(s) && s.entry(index) != nil || s.kind == sim.Installed && s.Index >= index)
+			inSnapshot := s.kind == sim.Installed && s.Index >= index
+			return s.server == id && (stores(s) && s.entry(index) != nil || inSnapshot)
 		})
 	}
-	return e.server == c.Server && e.reason == "counted" && r.matches(r.marked(e, c.Index), &c.facts) &&
-		c.Needed == c.Of/2+1 && c.Have >= c.Needed && (c.Have == len(c.Servers) || c.Old != nil) &&
-		!slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !hadIt(id) }) &&
-		(c.Reason != "inherited" || e.Term == c.Term && c.LogTerm < c.Term)
+	if e.server != c.Server || e.reason != "counted" || !r.matches(r.marked(e, c.Index), &c.facts) {
+		return false
+	}
+	enough := c.Needed == c.Of/2+1 && c.Have >= c.Needed && (c.Have == len(c.Servers) || c.Old != nil)
+	allStored := !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !hadIt(id) })
+	termsFit := c.Reason != "inherited" || e.Term == c.Term && c.LogTerm < c.Term
+	return enough && allStored && termsFit
 }
 
 // wonWith verifies the votes with which a leader won, and how its election began.
@@ -65,21 +73,41 @@ func (r *Run) wonWith(c *claim, won *event) bool {
 	before := r.past.before(won)
 	voted := func(id raft.NodeID) bool {
 		return id == c.Server || before.has(func(e *event) bool {
-			return (e.is(sim.VoteDecided, id) || e.is(sim.Promised, id)) && e.Granted && e.Peer == c.Server && e.Term == c.Term
+			isReply := e.is(sim.VoteDecided, id) || e.is(sim.Promised, id)
+			return isReply && e.Granted && e.Peer == c.Server && e.Term == c.Term
 		})
 	}
 	first := before.first(func(e *event) bool { return e.becomes(raft.Candidate) && e.Term == c.Term })
 	fired := before.last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
-	return c.Needed == c.Of/2+1 && c.Have >= c.Needed && c.Have == len(c.Servers) && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !voted(id) }) &&
-		map[string]bool{"first": first.server == c.Server && fired.reason == "expired", "forced": fired.reason == "forced", "won": fired.reason == "expired"}[c.Reason]
+	enough := c.Needed == c.Of/2+1 && c.Have >= c.Needed && c.Have == len(c.Servers)
+	allVoted := !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !voted(id) })
+	if !enough || !allVoted {
+		return false
+	}
+	switch c.Reason {
+	case "first":
+		return first.server == c.Server && fired.reason == "expired"
+	case "forced":
+		return fired.reason == "forced"
+	case "won":
+		return fired.reason == "expired"
+	}
+	return false
 }
 
 // provedRead verifies that a leader confirmed a read in this way while the operation was in progress.
 func (r *Run) provedRead(c *claim, o *sim.Operation, e *event) bool {
-	return e.is(sim.ReadProven, c.Server) && e.Peer == c.Peer && o.Outcome == sim.OutcomeOK && o.Invoked <= e.at && e.at <= o.Returned &&
-		(c.Reason != "read") == (e.reason == "lease") && (c.Reason == "read" || o.Level == sim.LevelLease && c.Span == e.Waited && c.Longest == e.Deadline) &&
-		(c.Reason == "lease") == (c.Span < c.Longest) &&
-		(c.Peer == raft.None || o.Index >= c.PeerIndex)
+	if !e.is(sim.ReadProven, c.Server) || e.Peer != c.Peer {
+		return false
+	}
+	duringRead := o.Outcome == sim.OutcomeOK && o.Invoked <= e.at && e.at <= o.Returned
+	methodFits := e.reason != "lease"
+	if c.Reason != "read" {
+		methodFits = e.reason == "lease" && o.Level == sim.LevelLease && c.Span == e.Waited && c.Longest == e.Deadline
+	}
+	expiryFits := (c.Reason == "lease") == (c.Span < c.Longest)
+	caughtUp := c.Peer == raft.None || o.Index >= c.PeerIndex
+	return duringRead && methodFits && expiryFits && caughtUp
 }
 
 func (r *Run) failedTransfer(c *claim, started, aborted *event) bool {
@@ -89,8 +117,10 @@ func (r *Run) failedTransfer(c *claim, started, aborted *event) bool {
 		return e.kind == sim.Lost && e.reason == c.Reason && slices.Contains(ends, c.Server.String()) && slices.Contains(ends, c.Peer.String())
 	})
 	told := during.has(func(e *event) bool { return e.is(sim.Transferring, c.Server) && e.reason == "told" })
-	return started.is(sim.Transferring, c.Server) && started.Peer == c.Peer && aborted.is(sim.Transferring, c.Server) && aborted.reason == "aborted" &&
-		c.Span == aborted.at-started.at && (lost || c.Reason == "slow" && told || c.Reason == "behind" && !told)
+	startFits := started.is(sim.Transferring, c.Server) && started.Peer == c.Peer
+	endFits := aborted.is(sim.Transferring, c.Server) && aborted.reason == "aborted" && c.Span == aborted.at-started.at
+	stalled := c.Reason == "slow" && told || c.Reason == "behind" && !told
+	return startFits && endFits && (lost || stalled)
 }
 
 // hasSplitBallots verifies that a majority has a value, but that no majority has it from the same ballot.
@@ -98,7 +128,9 @@ func (p *present) hasSplitBallots(c *claim) bool {
 	holders, byBallot := p.where(func(s server) bool { return p.matches(s.entry(c.Index), &c.facts) }), map[raft.Term]int{}
 	for _, id := range holders {
 		ballot := p.server(id).entry(c.Index).Term
-		if byBallot[ballot]++; 2*byBallot[ballot] > p.Count() || id == c.Server && ballot != c.Term || id == c.Peer && ballot != c.PeerTerm {
+		byBallot[ballot]++
+		wrongBallot := id == c.Server && ballot != c.Term || id == c.Peer && ballot != c.PeerTerm
+		if 2*byBallot[ballot] > p.Count() || wrongBallot {
 			return false
 		}
 	}

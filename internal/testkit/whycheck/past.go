@@ -15,7 +15,8 @@ func (r *Run) happened(c *claim) bool {
 	if c.Code == "neverRemoved" { // the only claim with no event to cite
 		return !r.past.has(func(e *event) bool {
 			got := e.entry(c.Index) // term 0 only fills a gap
-			return e.server == c.Server && stores(e) && got != nil && got.Term != 0 && (c.LogTerm == 0 || got.Term == c.LogTerm)
+			isEntry := got != nil && got.Term != 0 && (c.LogTerm == 0 || got.Term == c.LogTerm)
+			return e.server == c.Server && stores(e) && isEntry
 		})
 	}
 	if len(c.Events) == 0 {
@@ -33,13 +34,15 @@ func (r *Run) happened(c *claim) bool {
 	}
 	switch c.Code {
 	case "onlyLeader":
-		return r.past.count(func(e *event) bool { return e.becomes(raft.Leader) }) == 1 && last.becomes(raft.Leader) && last.server == c.Server &&
-			(c.Reason == "" || r.wonWith(c, last))
+		wins := r.past.count(func(e *event) bool { return e.becomes(raft.Leader) })
+		isOnlyWin := wins == 1 && last.becomes(raft.Leader) && last.server == c.Server
+		return isOnlyWin && (c.Reason == "" || r.wonWith(c, last))
 	case "violated":
 		return last.kind == sim.ViolationFound && last.reason == c.Key
 	case "unseated":
 		fired := r.past.before(first).last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
-		return first.becomes(raft.Candidate) && first.server == c.Server && first.Term == c.Term && fired.reason == "expired" &&
+		campaigned := first.becomes(raft.Candidate) && first.server == c.Server && first.Term == c.Term
+		return campaigned && fired.reason == "expired" &&
 			steppedDown(r.past, last, &claim{facts: facts{Server: c.Peer, Peer: last.Peer, PeerTerm: c.Term, Reason: "higherTerm"}})
 	case "lag":
 		marks := func(e *event) bool { return r.marked(e, c.Index) != nil }
@@ -60,8 +63,9 @@ func (r *Run) happened(c *claim) bool {
 		return r.changed(c)
 	case "outages":
 		hits := func(e *event) bool {
-			return e.at >= r.Now()-c.Span && (e.server == c.Server && e.kind.String() == c.Reason ||
-				c.Reason == "cut" && slices.ContainsFunc(e.cuts, func(l [2]raft.NodeID) bool { return slices.Contains(l[:], c.Server) }))
+			stopsServer := e.server == c.Server && e.kind.String() == c.Reason
+			touches := func(l [2]raft.NodeID) bool { return slices.Contains(l[:], c.Server) }
+			return e.at >= r.Now()-c.Span && (stopsServer || c.Reason == "cut" && slices.ContainsFunc(e.cuts, touches))
 		}
 		return hits(first) && hits(last) && r.past.count(hits) >= c.Count
 	case "deposedBy":
@@ -78,7 +82,8 @@ func (r *Run) happened(c *claim) bool {
 			}
 		}
 		fired := r.past.before(last).last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
-		return last.becomes(raft.Candidate) && last.server == c.Server && last.Term == c.Term && fired == first && first.reason == strings.TrimSuffix(c.Reason, "Late")
+		campaigned := last.becomes(raft.Candidate) && last.server == c.Server && last.Term == c.Term
+		return campaigned && fired == first && first.reason == strings.TrimSuffix(c.Reason, "Late")
 	case "ousted":
 		if c.Reason == "crashed" || c.Reason == "frozen" {
 			role := r.past.before(last).last(func(e *event) bool { return e.is(sim.RoleChanged, c.Server) || e.is(sim.Crashed, c.Server) })
@@ -96,8 +101,9 @@ func (r *Run) happened(c *claim) bool {
 		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && r.commitOf(r.past, c.entry()) == last
 	case "committing":
 		own, _ := r.StatusOf(c.Server)
-		return r.matches(r.marked(last, c.Index), &c.facts) && r.commitOf(r.past, c.entry()) == last && c.Span == r.Now()-last.at &&
-			c.Span <= 1_000_000 && own.CommitIndex == c.Index && isLed(r.Cluster)
+		isCommit := r.matches(r.marked(last, c.Index), &c.facts) && r.commitOf(r.past, c.entry()) == last
+		isRecent := c.Span == r.Now()-last.at && c.Span <= 1_000_000
+		return isCommit && isRecent && own.CommitIndex == c.Index && isLed(r.Cluster)
 	case "marked":
 		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && !r.isCommitted(r.past[:len(r.past.before(last))+1], c.entry())
 	case "uncommitted":
@@ -106,8 +112,10 @@ func (r *Run) happened(c *claim) bool {
 	case "displaced":
 		other := r.marked(last, c.Index)
 		client, _ := decode(other)
-		return other != nil && !r.matches(other, &c.facts) && other.Term == c.PeerLogTerm &&
-			(c.Client == "" || c.Client == client && !bytes.Equal(other.Data, c.Data))
+		if other == nil || r.matches(other, &c.facts) || other.Term != c.PeerLogTerm {
+			return false
+		}
+		return c.Client == "" || c.Client == client && !bytes.Equal(other.Data, c.Data)
 	case "snapshotLost":
 		return last.server == c.Server && last.kind.String() == c.Reason && r.past.before(last).has(func(e *event) bool {
 			return (e.is(sim.SnapshotTaken, c.Server) || e.is(sim.Installed, c.Server)) && e.Index >= c.Index
@@ -119,7 +127,13 @@ func (r *Run) happened(c *claim) bool {
 }
 
 func stores(e *event) bool {
-	return e.kind == sim.Appended || e.kind == sim.Chosen || e.kind == sim.Accepted && e.Granted || e.kind == sim.Forced
+	switch e.kind {
+	case sim.Appended, sim.Chosen, sim.Forced:
+		return true
+	case sim.Accepted:
+		return e.Granted
+	}
+	return false
 }
 
 func creates(e *event) bool {
@@ -196,11 +210,16 @@ func (r *Run) voted(c *claim, e *event) bool {
 	case e.Peer != c.Peer || e.Granted != (c.Reason == "granted"):
 		return false
 	case r.paxos:
-		return e.kind == sim.Promised && e.Term == c.Term && (e.Granted || e.OwnTerm == c.PeerTerm && e.OwnTerm >= e.Term)
+		outbid := e.OwnTerm == c.PeerTerm && e.OwnTerm >= e.Term
+		return e.kind == sim.Promised && e.Term == c.Term && (e.Granted || outbid)
+	case e.Term != c.PeerTerm || !e.Granted && e.reason != c.Reason:
+		return false
+	case c.Reason == "alreadyVoted":
+		return slices.Equal(c.Servers, []raft.NodeID{e.VotedFor})
+	case c.Reason == "logOlder":
+		return e.OwnIndex == c.Index && e.OwnTerm == c.LogTerm && e.Index == c.PeerIndex && e.LogTerm == c.PeerLogTerm
 	}
-	return e.Term == c.PeerTerm && (e.Granted || e.reason == c.Reason) &&
-		(c.Reason != "alreadyVoted" || slices.Equal(c.Servers, []raft.NodeID{e.VotedFor})) &&
-		(c.Reason != "logOlder" || e.OwnIndex == c.Index && e.OwnTerm == c.LogTerm && e.Index == c.PeerIndex && e.LogTerm == c.PeerLogTerm)
+	return true
 }
 
 func (r *Run) marksCommitted(e *event) bool {
@@ -240,8 +259,8 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 	o := r.operation(c.Operation)
 	if c.Code == "inLine" {
 		line := r.Waiting()
-		return first.kind == sim.Waiting && first.operation.ID == o.ID && c.Span == r.Now()-first.at && c.Count > 0 &&
-			int(c.Count) <= len(line) && line[c.Count-1].ID == o.ID
+		queued := first.kind == sim.Waiting && first.operation.ID == o.ID && c.Span == r.Now()-first.at
+		return queued && c.Count > 0 && int(c.Count) <= len(line) && line[c.Count-1].ID == o.ID
 	}
 	if o.Client.String() != c.Client {
 		return false
@@ -253,17 +272,21 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 	case "gaveUp":
 		return o.Outcome == sim.OutcomeUnknown && last.kind == sim.Returned && last.operation.ID == o.ID && c.Span == o.Returned-o.Invoked
 	case "answered":
-		return last.kind == sim.Returned && last.operation.ID == o.ID && last.asked == c.Server && c.Span == o.Returned-o.Invoked &&
-			c.Value == o.Result && (c.Reason == o.Outcome || c.Reason == "read" && o.Op == "read" && o.Outcome == sim.OutcomeOK)
+		returned := last.kind == sim.Returned && last.operation.ID == o.ID && last.asked == c.Server
+		reasonFits := c.Reason == o.Outcome || c.Reason == "read" && o.Op == "read" && o.Outcome == sim.OutcomeOK
+		return returned && reasonFits && c.Span == o.Returned-o.Invoked && c.Value == o.Result
 	case "bypassed":
-		return o.Outcome == sim.OutcomeOK && c.Span == o.Returned-o.Invoked && c.Span < c.Longest && len(c.Servers) > 0 &&
-			!slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return r.diskWriteAt(id, o.Invoked) < c.Longest })
+		beatDisks := o.Outcome == sim.OutcomeOK && c.Span == o.Returned-o.Invoked && c.Span < c.Longest
+		wasFaster := func(id raft.NodeID) bool { return r.diskWriteAt(id, o.Invoked) < c.Longest }
+		return beatDisks && len(c.Servers) > 0 && !slices.ContainsFunc(c.Servers, wasFaster)
 	case "appended":
 		e := last.entry(c.Index)
-		return creates(last) && last.server == c.Server && e != nil && e.Term == c.LogTerm && carries(e, o)
+		isEntry := e != nil && e.Term == c.LogTerm && carries(e, o)
+		return creates(last) && last.server == c.Server && isEntry
 	case "applied", "saidAgain":
 		if c.Reason == "late" {
-			return applies(last) && last.reason == "" && last.Entries[0].Index == c.Index && o.Outcome == sim.OutcomeUnknown && c.Span == last.at-o.Returned
+			tookEffect := applies(last) && last.reason == "" && last.Entries[0].Index == c.Index
+			return tookEffect && o.Outcome == sim.OutcomeUnknown && c.Span == last.at-o.Returned
 		}
 		return applies(last) && last.server == c.Server && last.Entries[0].Index == c.Index && last.reason == c.Reason
 	case "overwrote":
@@ -287,7 +310,8 @@ func (r *Run) diskWriteAt(id raft.NodeID, at raft.Micros) raft.Micros {
 // traveled verifies a claim about the messages of an operation's latest attempt.
 func (r *Run) traveled(c *claim, o *sim.Operation, e *event) bool {
 	attempt := r.past.last(func(s *event) bool {
-		return s.kind == sim.Sent && s.name == "ClientRequest" && s.from == c.Client && s.serial <= o.Serial && s.serial+1 >= o.Serial
+		isRequest := s.kind == sim.Sent && s.name == "ClientRequest" && s.from == c.Client
+		return isRequest && s.serial <= o.Serial && s.serial+1 >= o.Serial
 	})
 	if attempt == nil || e.seq < attempt.seq {
 		return false
@@ -306,8 +330,10 @@ func (r *Run) traveled(c *claim, o *sim.Operation, e *event) bool {
 			return c.Reason == "lost"
 		case e.outcome != sim.OutcomeNotLeader:
 			return c.Reason == "sent"
+		case redirects:
+			return c.Reason == "redirected" && e.leader == c.Peer
 		}
-		return c.Reason == "redirected" && redirects && e.leader == c.Peer || c.Reason == "rejected" && !redirects
+		return c.Reason == "rejected"
 	}
 	// The rest is about a read that a follower forwarded when it received the request.
 	asks := r.past.after(attempt).first(func(s *event) bool {
@@ -325,7 +351,8 @@ func (r *Run) traveled(c *claim, o *sim.Operation, e *event) bool {
 	case "forwarded":
 		return e == asks && between
 	case "confirmed":
-		return e.kind == sim.Sent && e.name == "ReadIndexReply" && between && e.to == asks.from && e.success && e.index == c.Index
+		isReply := e.kind == sim.Sent && e.name == "ReadIndexReply" && between && e.to == asks.from
+		return isReply && e.success && e.index == c.Index
 	}
 	return c.Code == "messageLost" && lost(e, c)
 }

@@ -35,7 +35,8 @@ func (r *Run) took(p *path, operation uint64) bool {
 	}
 	var sum raft.Micros
 	for _, w := range p.Parts {
-		if sum += w.Span; w.Span <= 0 || w.At < p.Start || !r.couldWait(all, &w, end) || !w.hasReason(all, end) {
+		sum += w.Span
+		if w.Span <= 0 || w.At < p.Start || !r.couldWait(all, &w, end) || !w.hasReason(all, end) {
 			return false
 		}
 	}
@@ -85,8 +86,11 @@ func (r *Run) couldWait(all log, w *part, end raft.Micros) bool {
 		return during(func(e *event) bool { return e.is(sim.Restarted, w.Server) })
 	case "network":
 		return during(func(e *event) bool {
-			return (e.kind == sim.Delivered || e.kind == sim.Queued) && e.name == w.Type &&
-				(w.Server == raft.None || e.from == w.Server.String()) && (w.Peer == raft.None || e.to == w.Peer.String())
+			arrives := e.kind == sim.Delivered || e.kind == sim.Queued
+			if !arrives || e.name != w.Type {
+				return false
+			}
+			return (w.Server == raft.None || e.from == w.Server.String()) && (w.Peer == raft.None || e.to == w.Peer.String())
 		})
 	case "electionTimer", "lostElection":
 		return during(func(e *event) bool { return e.is(sim.TimerFired, w.Server) || e.is(sim.RoleChanged, w.Server) })

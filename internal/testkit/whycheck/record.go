@@ -154,7 +154,8 @@ func (p *present) omittedOutages(a *answer) (omitted []string) {
 
 // hasMajority reports whether the newest leader can talk to a majority. If none is running, any server will do.
 func hasMajority(c *sim.Cluster) bool {
-	anyone, led, newest := false, false, raft.Term(0)
+	var anyone, led bool
+	var newest raft.Term
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
 		s, _ := c.StatusOf(id)
 		reaches := isMajority(s.Conf, func(voter raft.NodeID) bool { return talk(c, id, voter) })

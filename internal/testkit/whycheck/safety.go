@@ -94,7 +94,8 @@ func (r *Run) violations(commands []command, delay, span raft.Micros) (found []s
 		case one == nil:
 			first[entry.Index] = entry
 		case !r.matches(entry, &facts{Index: one.Index, LogTerm: one.Term, Data: one.Data}) && !split[entry.Index]:
-			if split[entry.Index] = true; i >= len(r.past) {
+			split[entry.Index] = true
+			if i >= len(r.past) {
 				return append(found, "stateMachineSafety")
 			}
 		}

@@ -32,9 +32,15 @@ func (r *Run) wasOverwritten(o *sim.Operation) bool {
 	return r.past.has(func(s *event) bool {
 		return stores(s) && slices.ContainsFunc(s.Entries, func(own raft.Entry) bool {
 			return carries(&own, o) && r.past.after(s).has(func(e *event) bool {
-				return e.server == s.server && (e.kind == sim.Truncated && e.Index <= own.Index ||
-					e.kind == sim.Installed && (e.Index >= own.Index || e.OwnIndex < own.Index) ||
-					stores(e) && e.entry(own.Index) != nil && !carries(e.entry(own.Index), o))
+				switch {
+				case e.server != s.server:
+					return false
+				case e.kind == sim.Truncated:
+					return e.Index <= own.Index
+				case e.kind == sim.Installed:
+					return e.Index >= own.Index || e.OwnIndex < own.Index
+				}
+				return stores(e) && e.entry(own.Index) != nil && !carries(e.entry(own.Index), o)
 			})
 		})
 	})
@@ -69,11 +75,13 @@ func (r *Run) hasOutage(c *claim) bool {
 		next, _ := cluster.Next()
 		switch {
 		case len(left) > 0 && left[0].At < next:
-			_, left = cluster.Do(left[0]), left[1:] // the real run has accepted it
+			_ = cluster.Do(left[0]) // the real run has accepted it
+			left = left[1:]
 		case next <= r.Now():
 			cluster.RunUntil(next)
 		default:
-			return !led && (c.Reason == "" && c.Span == r.Now()-since || c.Reason == "longer" && c.Span <= r.Now()-since)
+			spanFits := c.Reason == "" && c.Span == r.Now()-since || c.Reason == "longer" && c.Span <= r.Now()-since
+			return !led && spanFits
 		}
 		if led {
 			since = cluster.Now()
@@ -112,7 +120,10 @@ func (p *present) isRemark(a *answer, c *claim) bool {
 	case "principle":
 		return p.fitsPrinciple(a, c)
 	case "untested":
-		return c.Reason == "budget" && len(a.Causes) == 0 || c.Reason == "" && c.At > 0 && (len(c.Events) == 0 || c.Events[0].At < c.At)
+		if c.Reason == "budget" {
+			return len(a.Causes) == 0
+		}
+		return c.Reason == "" && c.At > 0 && (len(c.Events) == 0 || c.Events[0].At < c.At)
 	case "note":
 		if c.Reason == "leaderTimer" {
 			return p.none(func(s server) bool { return s.leads() && s.node.Election.Deadline != raft.Never })
@@ -132,8 +143,11 @@ func (p *present) fitsPrinciple(a *answer, c *claim) bool {
 		wins := func(e *event) bool { return e.becomes(raft.Leader) }
 		won, first := p.past.last(wins), *c
 		first.Reason = "first"
-		return won != nil && won.server == c.Server && won.Term == c.Term && p.wonWith(&first, won) &&
-			uint64(c.Term-p.past.before(won).last(wins).Term-1) == c.Count
+		if won == nil || won.server != c.Server || won.Term != c.Term || !p.wonWith(&first, won) {
+			return false
+		}
+		termsWithoutWinner := c.Term - p.past.before(won).last(wins).Term - 1
+		return uint64(termsWithoutWinner) == c.Count
 	case "heartbeat":
 		return 2*c.Heartbeat > c.Span && p.wasSet(a, timers)
 	case "roundTrip":

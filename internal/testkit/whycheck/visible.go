@@ -18,8 +18,10 @@ func (p *present) records(outcome *claim, c *culprit) bool {
 		return c.Code == "wiped" && outcome.Reason == "wiped" && names(outcome.Server) && c.At == outcome.At
 	case "lagging":
 		return (names(outcome.Server) || c.Reason == "joint") && !p.none(func(s server) bool {
-			return s.leads() && (c.Code == "wiped" && s.Peers[outcome.Server].MatchIndex > p.server(outcome.Server).last() ||
-				c.Code == "membership" && !slices.Contains(s.node.Conf.Members(), outcome.Server))
+			if c.Code == "wiped" {
+				return s.leads() && s.Peers[outcome.Server].MatchIndex > p.server(outcome.Server).last()
+			}
+			return c.Code == "membership" && s.leads() && !slices.Contains(s.node.Conf.Members(), outcome.Server)
 		})
 	case "leaderChange", "noLeader", "churn":
 		return p.past.has(func(e *event) bool {
@@ -28,7 +30,8 @@ func (p *present) records(outcome *claim, c *culprit) bool {
 			case e.at < c.At || e.at > cmp.Or(outcome.At, p.Now()):
 				return false
 			case c.Code == "membership":
-				return isEnd && e.stepsDown() && e.reason == "removed" && (c.Reason == "joint" || names(e.server))
+				isRemoval := e.stepsDown() && e.reason == "removed"
+				return isEnd && isRemoval && (c.Reason == "joint" || names(e.server))
 			case c.Code == "wiped":
 				return isEnd && e.kind == sim.Wiped && names(e.server)
 			}
@@ -66,7 +69,8 @@ func (r *Run) stillShows(c *claim, real *Run, from raft.Micros) bool {
 		// The replay may give the request to another client, and equal requests can share an instant.
 		equal := func(e *event) bool {
 			own := &e.operation
-			return e.kind == sim.Invoked && !own.Workload && e.at == o.Invoked && own.Op == o.Op && own.Key == o.Key && own.Value == o.Value
+			sameRequest := own.Op == o.Op && own.Key == o.Key && own.Value == o.Value
+			return e.kind == sim.Invoked && !own.Workload && e.at == o.Invoked && sameRequest
 		}
 		earlier := real.past.count(func(e *event) bool { return equal(e) && e.operation.ID < o.ID })
 		same := r.past.first(func(e *event) bool { return equal(e) && r.past.before(e).count(equal) == earlier })

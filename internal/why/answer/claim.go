@@ -43,7 +43,7 @@ type Claim struct {
 	// Obstacle marks the claims about what blocks the goal. The remedies of any other claim are an
 	// alternative to those of all the obstacles.
 	Obstacle bool
-	Take     int
+	Take     int // how many of the remedies must be applied
 	Remedies []Remedy
 }
 
@@ -107,7 +107,7 @@ func CommandsOf(remedies []Remedy) []sim.Action {
 // BySeq orders citations by time.
 func BySeq(a, b Citation) int { return cmp.Compare(a.Seq, b.Seq) }
 
-// Latest returns the end of a list, as much of it as a claim may cite.
+// Latest returns the last maxCited items of a list.
 func Latest[T any](all []T) []T { return all[max(len(all)-maxCited, 0):] }
 
 // maxCited is how many events a claim cites at most. A reader won't follow more links than that.
@@ -128,7 +128,7 @@ func (f Facts) Counting(conf *raft.Conf, ids []raft.NodeID) Facts {
 	return f
 }
 
-// Naming lists the voters that the facts have counted, given the servers that were counted.
+// Naming sets Servers to the voters among ids, in order.
 func (f Facts) Naming(conf *raft.Conf, ids []raft.NodeID) Facts {
 	f.Servers = slices.DeleteFunc(slices.Sorted(slices.Values(ids)), func(id raft.NodeID) bool { return !slices.Contains(conf.Voters, id) })
 	return f

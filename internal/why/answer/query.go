@@ -56,7 +56,7 @@ const (
 	Violation Question = "violation"
 )
 
-// Questions lists them.
+// Questions returns every kind of question.
 func Questions() []Question {
 	return []Question{Leader, Commit, Timeout, Vote, Gone, Read, Write, Changes, Progress, Action, Behind, Change, Slow, Violation}
 }

@@ -17,7 +17,8 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 		if !f.gone || !q.passesControl(f) {
 			return
 		}
-		if passed = append(passed, f.without...); q.undermines(f.without[0]) || q.wait && q.share(f.without[0]) > mainShare || q.reliable(f.without) {
+		passed = append(passed, f.without...)
+		if q.undermines(f.without[0]) || q.wait && q.share(f.without[0]) > mainShare || q.reliable(f.without) {
 			sure = append(sure, f)
 		} else {
 			unsure = append(unsure, f)
@@ -49,16 +50,17 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 		case contrast > clearContrast:
 			sure = append(sure, f)
 		case q.wait && contrast < noiseContrast && q.share(s) < minorShare && !s.Traits().ByChance: // the wait was bad luck
-		case contrast > most+noiseContrast: // otherwise the order of the lineup decides
+		case contrast > most+noiseContrast: // in a near tie, the suspect that was ranked first wins
 			likeliest, most = f, contrast
 		}
 	}
-	// What the run started with has been harmless so far, so it can hardly be the whole story. The same goes for what
-	// was there before the network became unreliable.
-	if likeliest.gone && !slices.ContainsFunc(sure, func(f finding) bool {
+	// A setting that the run started with has been harmless so far, so it's unlikely to be the only cause. The same goes for
+	// a fault from before the network became unreliable.
+	explainsAlone := func(f finding) bool {
 		s, later := f.without[0], likeliest.without[0]
 		return q.undermines(s) || s.Command != history.Initial && (s.At >= later.At || !later.Traits().Unreliable)
-	}) {
+	}
+	if likeliest.gone && !slices.ContainsFunc(sure, explainsAlone) {
 		sure = slices.Insert(sure, 0, likeliest)
 	}
 	if len(sure) == 0 {
@@ -66,7 +68,8 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 	}
 	// A server whose timeouts are shorter than the cluster's is the same as a cluster whose timeouts are longer than that
 	// server's, so both pass. The cause is the one that deviates.
-	if slices.ContainsFunc(sure, func(f finding) bool { return f.without[0].Code == "timing" && len(f.without[0].Servers) > 0 && !q.wait }) {
+	isServerTiming := func(f finding) bool { return f.without[0].Code == "timing" && len(f.without[0].Servers) > 0 }
+	if !q.wait && slices.ContainsFunc(sure, isServerTiming) {
 		sure = slices.DeleteFunc(sure, func(f finding) bool { return f.without[0].IsGenerous() })
 	}
 	sure = slices.DeleteFunc(slices.Clone(sure), func(f finding) bool { return q.onlyPickedLeader(f.without[0], sure) })
@@ -83,8 +86,9 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 		}
 	}
 	limit := maxNamed
-	if q.undermines(named[0]) { // the rest only set the stage
-		limit, named = limit-1, slices.DeleteFunc(named, func(s *faults.Suspect) bool { return s.Code == "manual" || s.Code == "tampered" })
+	if q.undermines(named[0]) { // the other suspects only created the opportunity
+		limit--
+		named = slices.DeleteFunc(named, func(s *faults.Suspect) bool { return s.Code == "manual" || s.Code == "tampered" })
 	}
 	for len(faults.Merged(named)) > limit {
 		named = named[:len(named)-1]
@@ -107,7 +111,8 @@ func (q *inquiry) onlyPickedLeader(s *faults.Suspect, causes []finding) bool {
 	})
 }
 
-// first returns the latest suspect that is necessary for the symptom. With no other evidence, luck must play no part.
+// first returns the latest suspect that is necessary for the symptom. There is no other evidence against these suspects, so
+// the symptom must return in every control.
 func (q *inquiry) first(among []*faults.Suspect) finding {
 	for _, s := range among[:min(len(among), maxTested)] {
 		if f := q.test([]*faults.Suspect{s}, replays, q.bound); f.gone && q.reliable(f.without) {
@@ -128,9 +133,13 @@ func (q *inquiry) together(among []*faults.Suspect) finding {
 		f = q.dropMasked(f, q.actual)
 	}
 	f = q.dropPreempted(f)
-	q.allowed += lastTestWork * int(countIf(f.gone))
-	doubtful := len(f.without) == 1 || q.Outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *faults.Suspect) bool { return !q.isNear(s) })
-	if !f.gone || doubtful && !q.reliable(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
+	if !f.gone {
+		return finding{}
+	}
+	q.allowed += lastTestWork
+	isFar := func(s *faults.Suspect) bool { return !q.isNear(s) }
+	doubtful := len(f.without) == 1 || q.Outcome.Code == "churn" || slices.ContainsFunc(f.without, isFar)
+	if doubtful && !q.reliable(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
 		return finding{}
 	}
 	return f
@@ -195,7 +204,7 @@ func (q *inquiry) dropUnstated(f finding) finding {
 	return fewer
 }
 
-// measuring has the replays take another measure, until the function that it returns is called.
+// measuring replaces the measure that replays use, until restore is called.
 func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
 	own, controls := q.measure, q.controls
 	q.measure, q.controls = other, map[controlKey][]int64{}
@@ -215,8 +224,8 @@ func (q *inquiry) dropPreempted(f finding) finding {
 	return f
 }
 
-// isUnproven reports whether a kind of suspect makes a difference only with other random timers than the run's own.
-// The reader, who can only open the one replay, would find it needless.
+// isUnproven reports whether a kind of suspect matters only when the random timers differ from the real run's. The reader
+// can only open the replay with the real timers, where the suspect would look irrelevant.
 func (q *inquiry) isUnproven(f finding, s *faults.Suspect, bound int64) bool {
 	own, rest := f.split(s)
 	if len(rest) == 0 {

@@ -41,13 +41,13 @@ type controlKey struct {
 type finding struct {
 	without []*faults.Suspect
 	answer.Replay
-	gone  bool
+	gone  bool // the symptom is absent from the replays
 	sizes []int64
 	bound int64 // the largest size that counted as gone
 }
 
 // investigate returns the causes of a symptom, the most important first, and the replay without them. If the
-// symptom is known to be repairable, it only looks for suspects that are necessary: the repairs say the rest better.
+// symptom is known to be repairable, it only looks for suspects that are necessary: the repairs already cover combinations.
 func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool) ([]*faults.Suspect, *answer.Replay) {
 	q := &inquiry{rewinder: w, Symptom: s, path: path, controls: map[controlKey][]int64{}}
 	q.earliest = max(min(w.v.History.EventsBefore(s.Until, maxChanged), s.Since-w.v.LeadUp(), s.from), 0)
@@ -76,7 +76,8 @@ func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool)
 	if !f.gone && !repairable && len(far) > 0 {
 		f = q.together(all)
 	}
-	if f = q.dropUnstated(f); f.gone {
+	f = q.dropUnstated(f)
+	if f.gone {
 		return faults.Unbundle(f.without), &f.Replay
 	}
 	return nil, nil
@@ -90,7 +91,11 @@ func (q *inquiry) calibrate(near, all []*faults.Suspect) bool {
 		limit = churnLeft*(q.tolerated+1) - 1 // the largest count for which this many are tolerated
 	}
 	actual, _, ok := q.replay(nil, q.from, 0, limit)
-	if q.actual, q.bound, q.strict, q.loose = actual, q.tolerated, q.tolerated, max(q.tolerated, actual/2); !ok || actual <= q.tolerated || !q.wait {
+	q.actual = actual
+	q.bound = q.tolerated
+	q.strict = q.tolerated
+	q.loose = max(q.tolerated, actual/2)
+	if !ok || actual <= q.tolerated || !q.wait {
 		return ok && actual > q.tolerated
 	}
 	for _, without := range [][]*faults.Suspect{near, all} {
@@ -102,19 +107,23 @@ func (q *inquiry) calibrate(near, all []*faults.Suspect) bool {
 			}
 			sizes = append(sizes, size)
 		}
-		if slices.Sort(sizes); len(sizes) == 0 {
+		if len(sizes) == 0 {
 			continue
 		}
+		slices.Sort(sizes)
 		usual := max(sizes[len(sizes)/2], q.tolerated)
 		if excess := actual - usual; excess > percent(usual, jitterPercent)+smallestShown {
 			noise := usual / 2
-			q.bound, q.strict = usual+percent(excess, 100-causePercent), usual+max(percent(excess, leftPercent), min(percent(excess, 2*leftPercent), noise))
-			if q.loose = q.bound; actual > limit { // to end it at all is enough
+			q.bound = usual + percent(excess, 100-causePercent)
+			q.strict = usual + max(percent(excess, leftPercent), min(percent(excess, 2*leftPercent), noise))
+			q.loose = q.bound
+			if actual > limit { // the real wait doesn't end, so it's enough that a replay ends it
 				q.loose = percent(actual, nearlyAllPercent)
 			}
-			// If the wait goes on, what caused it is what has made it last until now, if that's long enough to tell.
-			if so := percent(int64(q.v.Now-q.from), soFarPercent); q.Outcome.At == 0 && so > 2*(usual+int64(history.UsualCommit)) {
-				q.bound, q.strict = min(q.bound, so), min(q.strict, so)
+			// If the wait is ongoing and already clearly too long, a replay without its cause must have ended it by now.
+			soFar := percent(int64(q.v.Now-q.from), soFarPercent)
+			if q.Outcome.At == 0 && soFar > 2*(usual+int64(history.UsualCommit)) {
+				q.bound, q.strict = min(q.bound, soFar), min(q.strict, soFar)
 			}
 			return true
 		}
@@ -183,7 +192,9 @@ func (q *inquiry) replay(without []*faults.Suspect, fork raft.Micros, variant in
 			size = limit + 1
 		}
 	}
-	shown.From, shown.Actions, shown.Until = fork, append(shown.Actions, r.given...), r.c.Now()
+	shown.From = fork
+	shown.Actions = append(shown.Actions, r.given...)
+	shown.Until = r.c.Now()
 	return size, shown, !r.cutShort && !q.v.Exhausted()
 }
 
@@ -201,7 +212,7 @@ func (q *inquiry) convinces(without []*faults.Suspect, fork raft.Micros) bool {
 }
 
 // test replays the run without some suspects. The symptom must be gone from the first replay, which is the one that
-// the reader can open. One of the others may have it back by chance, at the price of two more.
+// the reader can open. It may recur by chance in one of the others, and extraReplays more must then pass.
 func (q *inquiry) test(without []*faults.Suspect, runs int, bound int64) finding {
 	f, fork := finding{without: without, bound: bound}, q.forkOf(without)
 	for variant := 0; variant < runs; variant++ {
@@ -212,11 +223,13 @@ func (q *inquiry) test(without []*faults.Suspect, runs int, bound int64) finding
 		case size > bound:
 			f.Recurred, runs = 1, runs+extraReplays
 		case variant == 0:
-			if f.Replay = shown; q.timed {
+			f.Replay = shown
+			if q.timed {
 				f.Took = raft.Micros(size)
 			}
 		}
-		if f.sizes = append(f.sizes, size); q.timed && size <= bound {
+		f.sizes = append(f.sizes, size)
+		if q.timed && size <= bound {
 			f.Longest = max(f.Longest, raft.Micros(size))
 		}
 	}
@@ -238,8 +251,8 @@ func (q *inquiry) control(without []*faults.Suspect, runs int, limit int64) []in
 	return q.controls[key][:runs]
 }
 
-// passesControl reports whether other timings confirm a finding: they must have the symptom with the suspects and lack it
-// without them more often than it has recurred. Otherwise any change to the run would pass for a cause.
+// passesControl reports whether other random timings confirm a finding. A timing confirms it if the symptom appears with the
+// suspects, but not without them. Confirmations must outnumber recurrences, or any change to the run could look like a cause.
 func (q *inquiry) passesControl(f finding) bool {
 	bound, confirmed := f.bound, 0
 	for variant := 1; variant <= maxControls && confirmed <= f.Recurred; variant++ {
@@ -279,14 +292,15 @@ func (q *inquiry) contrast(f finding) float64 {
 		}
 		return sum
 	}
-	with, without := mean(q.control(f.without, len(f.sizes)-1, q.actual)), mean(f.sizes[1:])
+	with := mean(q.control(f.without, len(f.sizes)-1, q.actual))
+	without := mean(f.sizes[1:])
 	if q.wait || q.tolerated > 0 { // the real run may have been an unlucky one
 		return (with - without) / max(with, float64(q.actual)/2)
 	}
 	return (with - without) / float64(q.actual)
 }
 
-// unrestContrast is like contrast, but compares the unrest that the symptom came from.
+// unrestContrast is like contrast, but compares the instability that the symptom came from.
 func (q *inquiry) unrestContrast(without []*faults.Suspect) float64 {
 	if q.unrest == nil {
 		return math.Inf(-1)
@@ -300,7 +314,9 @@ func (q *inquiry) unrestContrast(without []*faults.Suspect) float64 {
 		}
 		return sum
 	}
-	actual, with, spared := mean(nil, 0, 1), mean(nil, 1, replays), mean(without, 1, replays)
+	actual := mean(nil, 0, 1)
+	with := mean(nil, 1, replays)
+	spared := mean(without, 1, replays)
 	if q.v.Work > q.allowed || 2*spared >= with { // a smaller difference may be luck
 		return math.Inf(-1)
 	}

@@ -17,7 +17,9 @@ import (
 // offerPreVote suggests PreVote if it would have saved a leader that stepped down for a follower's term (dissertation §9.6).
 func (w *rewinder) offerPreVote(a *answer.Answer) {
 	v := w.v
-	if v.Paxos || v.Config.PreVote || a.Asks() || a.Question == answer.Behind || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "ousted" }) {
+	canEnable := !v.Paxos && !v.Config.PreVote
+	lostLeader := slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "ousted" })
+	if !canEnable || !lostLeader || a.Asks() || a.Question == answer.Behind {
 		return
 	}
 	l := &v.History.Leaders[v.LastOusted()]
@@ -48,7 +50,9 @@ func (w *rewinder) offerPreVote(a *answer.Answer) {
 func (w *rewinder) offerStaleRead(a *answer.Answer, s *Symptom) {
 	v := w.v
 	o := v.History.Operations[s.Outcome.Operation]
-	if !s.timed || o == nil || !o.IsRead() || o.Level == sim.LevelStale || o.Workload || o.InLine() || s.Outcome.Span <= Noticeable {
+	isSlow := s.timed && s.Outcome.Span > Noticeable
+	isUserRead := o != nil && o.IsRead() && !o.Workload
+	if !isSlow || !isUserRead || o.Level == sim.LevelStale || o.InLine() {
 		return
 	}
 	read := v.History.Commands[o.Command].Action
@@ -70,7 +74,8 @@ func (w *rewinder) offerStaleRead(a *answer.Answer, s *Symptom) {
 		})
 		follow := r.amend
 		r.amend = func(position int, command *sim.Action) {
-			if follow(position, command); position == o.Command {
+			follow(position, command)
+			if position == o.Command {
 				*command = read
 			}
 		}
@@ -81,7 +86,8 @@ func (w *rewinder) offerStaleRead(a *answer.Answer, s *Symptom) {
 		}
 		f.Longest = max(f.Longest, found.Returned-read.At)
 	}
-	if read.At = 0; v.Attempt(v.Cluster, read) == nil {
+	read.At = 0
+	if v.Attempt(v.Cluster, read) == nil {
 		a.Add(answer.Claim{Kind: answer.Advice, Code: "readStale", Facts: f, Take: 1, Remedies: answer.Remedies([]sim.Action{read})})
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"raftplayground/raft"
 )
 
-// lineUp returns the suspects that were at work where and when the symptom arose, and the others, likeliest first.
+// lineUp returns the suspects that were active where and when the symptom arose (near), and the others (far), likeliest first.
 func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
 	suspects := slices.DeleteFunc(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until), func(s *faults.Suspect) bool {
 		isPremise := q.premise != nil && q.premise(s)
@@ -31,7 +31,9 @@ func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
 // isRepaired reports whether a suspect has ended while the outcome lasts. Naming it would hide what is wrong now. Churn is about
 // the recent past, and a restart doesn't bring back a wiped disk.
 func (q *inquiry) isRepaired(s *faults.Suspect) bool {
-	return q.Outcome.At == 0 && q.Outcome.Code != "churn" && s.Until != 0 && !s.Instant && s.Code != "wiped"
+	isAboutPresent := q.Outcome.At == 0 && q.Outcome.Code != "churn"
+	hasEnded := s.Until != 0 && !s.Instant && s.Code != "wiped"
+	return isAboutPresent && hasEnded
 }
 
 // isIdleTimer reports whether a suspect is an election timeout, and the outcome a wait that no election was part of. Another
@@ -47,7 +49,13 @@ func (q *inquiry) isIdleTimer(s *faults.Suspect) bool {
 	elected := slices.ContainsFunc(q.v.History.Leaders, func(l history.Leadership) bool {
 		return l.Elected.At >= q.Since-2*history.UsualCommit && l.Elected.At <= q.Until
 	})
-	return !elected && (q.Outcome.At != 0 && q.Outcome.Code != "noReply" || q.Outcome.At == 0 && q.v.Works(q.v.Leading()))
+	if elected {
+		return false
+	}
+	if q.Outcome.At == 0 {
+		return q.v.Works(q.v.Leading())
+	}
+	return q.Outcome.Code != "noReply"
 }
 
 // isTooOld reports whether leaving a suspect out would take a replay from before the earliest time.
@@ -55,12 +63,13 @@ func (q *inquiry) isTooOld(s *faults.Suspect) bool {
 	return !s.Overlaps(q.earliest) || s.Reset != nil && q.earliest > 0
 }
 
-// noteUntested has the answer admit to the suspects that are too old to be tested, unless there is nothing to explain.
+// noteUntested records the suspects that are too old to be tested, unless there is nothing to explain.
 func (q *inquiry) noteUntested() {
 	if q.wait && q.Until-q.Since <= Noticeable {
 		return
 	}
-	old := slices.DeleteFunc(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until), func(s *faults.Suspect) bool { return !q.isTooOld(s) || s.Traits().PicksLeader })
+	suspects := faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until)
+	old := slices.DeleteFunc(suspects, func(s *faults.Suspect) bool { return !q.isTooOld(s) || s.Traits().PicksLeader })
 	if len(old) == 0 {
 		return
 	}

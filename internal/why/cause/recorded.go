@@ -35,7 +35,10 @@ func recordedEnd(v *view.View, i int) []*faults.Suspect {
 		c = leaders[i+1].Campaign
 	case l.End.Reason == "removed":
 		return lastCommand(v, l.Ended.At, func(a sim.Action) bool {
-			return (a.Do == sim.DoRemoveServer || a.Do == sim.DoDemote) && a.Server == l.Server || a.Do == sim.DoJoint && !slices.Contains(a.Servers, l.Server)
+			if a.Do == sim.DoJoint {
+				return !slices.Contains(a.Servers, l.Server)
+			}
+			return (a.Do == sim.DoRemoveServer || a.Do == sim.DoDemote) && a.Server == l.Server
 		})
 	case l.End.Reason == "crashed":
 		return slices.DeleteFunc(lastWipe(v, l.Server, l.Ended.At), func(s *faults.Suspect) bool { return s.At != l.Ended.At })
@@ -104,7 +107,8 @@ func recordedLag(v *view.View, behind *view.Server) []*faults.Suspect {
 		if p.ID == behind.ID && p.MatchIndex > behind.LastIndex() {
 			// A broken rule can lose acknowledged entries too, long after a wipe.
 			i := v.History.LeaderOf(leader.CurrentTerm)
-			return slices.DeleteFunc(lastWipe(v, behind.ID, v.Now), func(s *faults.Suspect) bool { return i < 0 || s.At < v.History.Leaders[i].Elected.At })
+			predatesLeader := func(s *faults.Suspect) bool { return i < 0 || s.At < v.History.Leaders[i].Elected.At }
+			return slices.DeleteFunc(lastWipe(v, behind.ID, v.Now), predatesLeader)
 		}
 	}
 	return nil

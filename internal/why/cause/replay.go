@@ -44,7 +44,8 @@ func (w *rewinder) moment(at raft.Micros) (history.Checkpoint, bool) {
 		return known, true
 	}
 	r := w.start(new(sim.Foresight), w.before(at), at-1)
-	if r.advance(at, nil); r.cutShort {
+	r.advance(at, nil)
+	if r.cutShort {
 		return history.Checkpoint{}, false
 	}
 	w.moments[at] = history.Checkpoint{Cluster: r.c, Next: r.next}
@@ -155,7 +156,7 @@ func (r *rerun) branch() {
 	}
 }
 
-// repeat gives one of the run's commands, less the suspects in it.
+// repeat gives one of the run's commands, without the parts that the replay leaves out.
 func (r *rerun) repeat(position int) {
 	a := r.v.History.Commands[position].Action
 	for _, s := range r.without {
@@ -169,27 +170,29 @@ func (r *rerun) repeat(position int) {
 	r.give(a)
 }
 
-// give skips a command that has become impossible, such as the restart of a server that didn't crash.
+// give runs a command, unless it has become impossible, such as the restart of a server that didn't crash.
 func (r *rerun) give(a sim.Action) {
 	if r.c.Do(a) == nil && r.forked && r.variant == 0 && a.Do != sim.DoGoal {
 		r.given = append(r.given, a)
 	}
 }
 
-// review shows the real run's events from one time to another, with their real numbers. watch gets the
-// cluster at the first time, and returns their observer.
+// review replays the real run's events between two times, with their original sequence numbers. watch gets the cluster at
+// the start, and returns the observer. The result is false if the work ran out.
 func (w *rewinder) review(from, to raft.Micros, watch func(*sim.Cluster) func(*sim.Event)) bool {
 	r := w.start(&w.v.Copy, (&rewinder{v: w.v}).before(from), to)
 	defer w.v.Copy.Forget()
 	var see func(*sim.Event)
 	seq, violations := r.c.Seq(), w.v.History.Violations
 	r.see = func(e *sim.Event) {
+		// The replay has no checkers, so skip the numbers that their events had in the real run.
 		for seq++; len(violations) > 0 && violations[0].Event.Seq <= seq; violations = violations[1:] {
 			if violations[0].Event.Seq == seq && e.Kind != sim.ViolationFound {
 				seq++
 			}
 		}
-		if e.Seq = seq; see != nil {
+		e.Seq = seq
+		if see != nil {
 			see(e)
 		}
 	}
@@ -211,7 +214,8 @@ func (r *rerun) committed() (highest raft.Index) {
 // stateOf returns a server of a replay. For a crashed server, it's the state on its disk.
 func (r *rerun) stateOf(id raft.NodeID) *view.Server {
 	s := &view.Server{ID: id}
-	if s.Status, s.Up = r.v.StatusOf(r.c, id); !s.Up {
+	s.Status, s.Up = r.v.StatusOf(r.c, id)
+	if !s.Up {
 		s.Status, _ = r.c.StatusIfRestarted(id)
 	}
 	return s

@@ -39,12 +39,15 @@ func OutageSpan(v *view.View) (span raft.Micros, exact bool) {
 	outage, changed := clusterfacts.Outage{Since: r.c.Now()}, true
 	exact = outage.Since == 0
 	r.see = func(e *sim.Event) {
-		changed = changed || e.Action != nil || e.Kind == sim.RoleChanged || e.Kind == sim.TermChanged || e.Kind == sim.ConfigChanged
+		if e.Action != nil || e.Kind == sim.RoleChanged || e.Kind == sim.TermChanged || e.Kind == sim.ConfigChanged {
+			changed = true
+		}
 	}
 	r.advance(v.Now, func() bool {
 		if changed && v.Spend(v.CopyCost(r.c)) {
 			outage.Update(r.c.Now(), clusterfacts.WorkingLeader(r.c))
-			changed, exact = false, exact || outage.Over
+			changed = false
+			exact = exact || outage.Over
 		}
 		return false
 	})

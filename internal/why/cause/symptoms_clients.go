@@ -14,20 +14,23 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// follow finds an operation in a replay, and returns where its progress is kept up to date. The workload's operations
-// differ from run to run, so it follows the client's next operation of the same kind.
+// follow finds an operation in a replay. The result is updated as the replay advances. The workload's operations differ from
+// run to run, so it follows the client's next one of the same kind. With pin, the client asks the same server first as it did.
 func (r *rerun) follow(o *history.Operation, pin bool, see func(*sim.Event)) *sim.Operation {
 	found, giving := new(sim.Operation), false
 	r.amend = func(position int, a *sim.Action) {
 		// A client that knows no leader picks a random server. Which one matters more than most faults.
-		if giving = position == o.Command; giving && pin && len(r.without)+r.variant > 0 && r.forked {
+		giving = position == o.Command
+		if giving && pin && len(r.without)+r.variant > 0 && r.forked {
 			a.To = cmp.Or(a.To, o.First)
 		}
 	}
 	r.see = func(e *sim.Event) {
 		if e.Operation != nil {
-			next := o.Workload && e.Kind == sim.Invoked && e.At >= o.Invoked && e.Operation.Client == o.Client && e.Operation.Op == o.Op
-			if found.ID == 0 && (giving && e.Action != nil || next) || found.ID == e.Operation.ID {
+			sameKind := e.Operation.Client == o.Client && e.Operation.Op == o.Op
+			startedByWorkload := o.Workload && e.Kind == sim.Invoked && e.At >= o.Invoked && sameKind
+			startedByCommand := giving && e.Action != nil
+			if found.ID == 0 && (startedByCommand || startedByWorkload) || found.ID == e.Operation.ID {
 				*found = *e.Operation
 			}
 		}
@@ -56,7 +59,9 @@ func OperationSymptom(v *view.View, o *history.Operation, code string) *Symptom 
 		s.premise = func(s *faults.Suspect) bool { return s.Code == "workload" }
 	}
 	f := o.Facts()
-	f.At, f.Span, f.Reason = o.Ended.At, s.Until-s.Since, "write"
+	f.At = o.Ended.At
+	f.Span = s.Until - s.Since
+	f.Reason = "write"
 	if o.IsRead() {
 		f.Reason = "read"
 	}
@@ -93,10 +98,12 @@ func OperationSymptom(v *view.View, o *history.Operation, code string) *Symptom 
 	}
 	s.wait, s.timed = true, true
 	// A short delay can be lost in the noise, while the change of leader behind it has a clear cause.
-	if i := slices.IndexFunc(v.History.Leaders, func(l history.Leadership) bool {
+	i := slices.IndexFunc(v.History.Leaders, func(l history.Leadership) bool {
 		return l.Elected.At >= s.Since-2*history.UsualCommit && l.Elected.At <= s.Until
-	}); i > 0 && f.Span > Noticeable {
-		s.otherwise, s.unrest = oustingSymptom(v, i-1), countElections(s.Since-v.LeadUp(), s.Until+v.LeadUp())
+	})
+	if i > 0 && f.Span > Noticeable {
+		s.otherwise = oustingSymptom(v, i-1)
+		s.unrest = countElections(s.Since-v.LeadUp(), s.Until+v.LeadUp())
 	}
 	s.measure = func(r *rerun, limit int64) int64 {
 		found := r.follow(o, true, nil)
@@ -117,7 +124,9 @@ func OperationSymptom(v *view.View, o *history.Operation, code string) *Symptom 
 
 func staleSymptom(v *view.View, s *Symptom, o *history.Operation, code string) *Symptom {
 	f := o.Facts()
-	f.Server, f.At, f.Reason = o.Asked, o.Ended.At, code
+	f.Server = o.Asked
+	f.At = o.Ended.At
+	f.Reason = code
 	s.Outcome, s.subject = outcomeOf("staleRead", f), nil
 	s.Unsafe, s.Lease = o.Level != sim.LevelStale, o.Level == sim.LevelLease
 	if missed := v.History.Commits[o.Index+1]; len(missed) > 0 {
@@ -151,7 +160,9 @@ func repeatSymptom(v *view.View, s *Symptom, o *history.Operation) *Symptom {
 	if f.Count == 1 {
 		f.Reason = kv.Mismatch.String()
 	}
-	s.Outcome, s.Until, s.Unsafe = outcomeOf("repeated", f), max(s.Until, f.At), true
+	s.Outcome = outcomeOf("repeated", f)
+	s.Until = max(s.Until, f.At)
+	s.Unsafe = true
 	s.measure = func(r *rerun, _ int64) int64 {
 		var found *sim.Operation
 		at := map[raft.Index]bool{}

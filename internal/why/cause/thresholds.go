@@ -14,7 +14,7 @@ const (
 	pastWork = 360_000
 	// replayWork bounds one replay. Leaving out a limit can flood the network, which must not starve the other suspects.
 	replayWork = pastWork / 4
-	// lastTestWork is added for the final test of several causes, so that what is known by then isn't lost for want of it.
+	// lastTestWork is extra work for the final test of several causes, so that the limit doesn't discard a nearly finished search.
 	lastTestWork = pastWork / 4
 	// maxChanged is about how many events of the past a replay changes, so that three dozen replays fit into pastWork. An
 	// older fault is ended there, not left out.
@@ -34,7 +34,7 @@ const (
 	luckyReplays = 2 * replays
 	// maxControls is how many timings are tried to see a rare symptom again. One that comes in 1 run of 10 is found 9 times in 10.
 	maxControls = 24
-	// extraReplays is the price of one replay in which the outcome comes back.
+	// extraReplays is how many more replays must pass if the outcome recurs in one.
 	extraReplays = 2
 )
 

@@ -66,7 +66,8 @@ func (w *rewinder) avoids(s *Symptom, without []*faults.Suspect) *answer.Replay 
 	if len(without) == 0 {
 		return nil
 	}
-	r, violated := &rerun{rewinder: w, last: s.Until, fork: s.Until, without: without}, false
+	r := &rerun{rewinder: w, last: s.Until, fork: s.Until, without: without}
+	violated := false
 	for _, x := range without {
 		r.fork = min(r.fork, x.At)
 	}
@@ -79,10 +80,12 @@ func (w *rewinder) avoids(s *Symptom, without []*faults.Suspect) *answer.Replay 
 	}
 	steps := r.c.CheckerSteps()
 	r.advance(s.Until+w.v.LeadUp(), func() bool {
-		r.events, steps = r.events+int(r.c.CheckerSteps()-steps), r.c.CheckerSteps()
+		r.events = r.events+int(r.c.CheckerSteps()-steps)
+		steps = r.c.CheckerSteps()
 		return violated
 	})
-	if w.unfinished = w.unfinished || r.cutShort; violated || r.cutShort {
+	w.unfinished = w.unfinished || r.cutShort
+	if violated || r.cutShort {
 		return nil
 	}
 	return &answer.Replay{From: r.fork, Actions: r.given, Until: r.c.Now(), Runs: 1}

@@ -31,7 +31,7 @@ type episode struct {
 	start    raft.Micros
 	after    string // see Path
 	goal     position
-	progress *step // the latest one in which it came closer
+	progress *step // the latest step that brought the server closer to the goal
 	done     bool
 }
 
@@ -48,7 +48,8 @@ func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 	case e.Kind == sim.Appended && len(e.Fact.Entries) > 0:
 		last := e.Fact.Entries[len(e.Fact.Entries)-1].Index
 		if e.Fact.Reason == raft.ReasonLeader {
-			if c.cluster.last = last; c.comeback != nil && !c.comeback.done { // a new leader's log can be shorter
+			c.cluster.last = last
+			if c.comeback != nil && !c.comeback.done { // a new leader's log can be shorter
 				c.comeback.goal.last = min(c.comeback.goal.last, last)
 			}
 		}
@@ -82,7 +83,8 @@ func (c *catchUp) resume(state *sim.State) {
 		if n := len(s.Log); n > 0 && state.Algorithm == sim.Raft {
 			at.last = s.Log[n-1].Index
 		}
-		if c.cluster.committed = max(c.cluster.committed, at.committed); s.Role == raft.Leader.String() {
+		c.cluster.committed = max(c.cluster.committed, at.committed)
+		if s.Role == raft.Leader.String() {
 			c.cluster.last = at.last
 		}
 		if s.Server == c.server {
@@ -145,5 +147,7 @@ func (c *catchUp) path(t *Tracker) (Path, bool) {
 		reached = ep.progress.at
 	}
 	parts := append(ep.progress.since(ep.start), Part{Kind: Pending, Server: c.server}.between(reached, end))
-	return Path{Subject: CatchUp, Start: ep.start, After: ep.after, Done: ep.done, Server: c.server, Index: max(ep.goal.last, ep.goal.committed)}.finish(parts, end), true
+	index := max(ep.goal.last, ep.goal.committed)
+	path := Path{Subject: CatchUp, Start: ep.start, After: ep.after, Done: ep.done, Server: c.server, Index: index}
+	return path.finish(parts, end), true
 }

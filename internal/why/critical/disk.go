@@ -65,7 +65,9 @@ func (c *change) merge(other change) {
 	if c.first == 0 {
 		c.first = other.first
 	}
-	c.term, c.last, c.snapshot = max(c.term, other.term), max(c.last, other.last), c.snapshot || other.snapshot
+	c.term = max(c.term, other.term)
+	c.last = max(c.last, other.last)
+	c.snapshot = c.snapshot || other.snapshot
 }
 
 // complete returns the step in which a write completes.
@@ -73,7 +75,8 @@ func (d *disk) complete(e *sim.Event) *step {
 	origin := d.last
 	// Earlier changes needed no write of their own: a chosen value was stored already, or one write held several changes.
 	if i := slices.IndexFunc(d.pending, func(c change) bool { return c.began(e.Save) }); i >= 0 {
-		origin, d.pending = d.pending[i].step, d.pending[i+1:]
+		origin = d.pending[i].step
+		d.pending = d.pending[i+1:]
 	}
 	if e.At > d.idle { // with group commit, several writes complete at once
 		d.began, d.idle = d.idle, e.At

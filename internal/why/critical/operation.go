@@ -8,8 +8,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// operation follows a client's requests. Those that led nowhere are one part each, and the one that got the result is
-// followed through the cluster.
+// operation follows a client's requests. Each failed request is one part of the path. The request that got the result is
+// traced through the cluster.
 type operation struct {
 	id     uint64
 	client sim.Party // 0 unless the operation is in progress
@@ -59,7 +59,9 @@ func (o *operation) observeClient(e *sim.Event) {
 		o.abandon(e)
 	case sim.Returned:
 		o.abandon(e)
-		o.client, o.end, o.found.Done = 0, e.At, e.Reason != sim.OutcomeUnknown
+		o.client = 0
+		o.end = e.At
+		o.found.Done = e.Reason != sim.OutcomeUnknown
 	}
 }
 
@@ -93,12 +95,14 @@ func (o *operation) observeMessage(t *Tracker, e *sim.Event) {
 	switch request := m.Type == sim.ClientRequest; {
 	case e.Kind == sim.Sent && request:
 		a = &attempt{to: nodeOf(m.To), sent: e.At}
-		o.attempts, o.messages[m.ID] = append(o.attempts, a), a
+		o.attempts = append(o.attempts, a)
+		o.messages[m.ID] = a
 	case e.Kind == sim.Sent:
 		if from := nodeOf(m.From); o.found.Subject == Read && t.release(e, from, t.servers[from].proof) {
 			t.flights[m.ID] = flight{sender: t.current}
 		}
-		if a = o.answeredBy(nodeOf(m.From), t.current); a != nil {
+		a = o.answeredBy(nodeOf(m.From), t.current)
+		if a != nil {
 			a.replied, o.messages[m.ID] = t.current, a
 		}
 	case e.Kind == sim.Delivered && !request && m.Client.Outcome != sim.OutcomeNotLeader:
@@ -127,10 +131,11 @@ func (o *operation) observeMessage(t *Tracker, e *sim.Event) {
 func (o *operation) answeredBy(id raft.NodeID, s *step) *attempt {
 	var oldest *attempt
 	for _, a := range o.attempts {
+		isUnanswered := a.handled != nil && a.replied == nil && a.lost == ""
 		switch {
 		case a.handled == s:
 			return a
-		case oldest == nil && a.to == id && a.handled != nil && a.replied == nil && a.lost == "":
+		case oldest == nil && a.to == id && isUnanswered:
 			oldest = a
 		}
 	}
@@ -150,7 +155,8 @@ func (o *operation) succeed(a *attempt, arrival *step) {
 	o.parts = append(o.parts, abandoned(o.attempts[:i], a.sent)...)
 	from := a.sent
 	if a.handled != nil {
-		o.parts, from = append(o.parts, a.trip...), a.handled.at
+		o.parts = append(o.parts, a.trip...)
+		from = a.handled.at
 	}
 	o.parts = append(o.parts, arrival.since(from)...)
 	o.attempts, o.found.Server = nil, a.to

@@ -135,6 +135,8 @@ func (p *Part) add(other Part) { p.Span, p.Count = p.Span+other.Span, p.Count+ot
 
 // between returns the part with its times set.
 func (p Part) between(from, to raft.Micros) Part {
-	p.At, p.Span, p.Count = from, to-from, 1
+	p.At = from
+	p.Span = to - from
+	p.Count = 1
 	return p
 }

@@ -7,8 +7,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// step is a moment at which a server acted, and the wait that led to it from its parent. Steps never change, and only
-// those that something in progress descends from stay in memory.
+// step is a moment at which a server acted, and the wait that led to it from its parent. Steps never change. A step stays
+// in memory only while it's an ancestor of something in progress.
 type step struct {
 	parent *step // nil if a command triggered it, or the start of the run
 	at     raft.Micros

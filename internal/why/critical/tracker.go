@@ -117,7 +117,8 @@ func (t *Tracker) observeServer(e *sim.Event) {
 		}
 		s.timers[e.Fact.Timer] = timer{t.stepOf(e, id), e.Fact.Deadline}
 	case sim.Persisted:
-		if t.begin(id, s.disk.complete(e)); s.frozen {
+		t.begin(id, s.disk.complete(e))
+		if s.frozen {
 			s.written = t.current
 		}
 	case sim.Progressed:
@@ -137,7 +138,9 @@ func (t *Tracker) observeServer(e *sim.Event) {
 		s.frozen = true
 	case sim.Thawed:
 		t.begin(id, &step{parent: s.written, at: e.At, wait: Part{Kind: Frozen, Server: id, Event: e.Seq}})
-		s.frozen, s.thawed, s.written = false, e.At, nil
+		s.frozen = false
+		s.thawed = e.At
+		s.written = nil
 	case sim.Crashed:
 		*s = server{slowClock: s.slowClock}
 	case sim.Restarted:
@@ -168,8 +171,8 @@ func (t *Tracker) endsWrite(e *sim.Event, id raft.NodeID) bool {
 	return t.inStep(e, id) && t.current.wait.Kind == Disk
 }
 
-// release begins the step in which a server acts on an earlier decision, if it had to wait for its disk in between. That
-// write is usually for another request, so what began it isn't part of this path. It reports whether it did.
+// release begins the step in which a server acts on an earlier decision, if it had to wait for its disk in between, and reports
+// whether it had to. That write is usually for another request, so the write's origin isn't part of this path.
 func (t *Tracker) release(e *sim.Event, id raft.NodeID, decided *step) bool {
 	s := &t.servers[id]
 	held := decided != nil && decided.at < e.At && e.At == s.disk.idle && decided.at >= s.disk.began

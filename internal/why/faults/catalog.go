@@ -17,7 +17,8 @@ var catalog = []kind{
 		codes: map[string]Traits{"manual": {Weight: stopsAll, Plain: true}},
 		verbs: []string{"manual"},
 		track: func(l *lineup, a *sim.Action) {
-			if l.end(place{name: a.Do}); a.On != nil && *a.On {
+			l.end(place{name: a.Do})
+			if a.On != nil && *a.On {
 				l.begin(place{name: a.Do}, "manual", on(a), sim.Action{Do: sim.DoManual, On: new(false)})
 			}
 		},
@@ -31,7 +32,8 @@ var catalog = []kind{
 		codes: map[string]Traits{"rule": {Weight: upsets, Plain: true, ByChance: true, Unsafe: true}},
 		verbs: []string{"break", "mend"},
 		track: func(l *lineup, a *sim.Action) {
-			if l.end(place{name: a.Rule}); a.Do == sim.DoBreak {
+			l.end(place{name: a.Rule})
+			if a.Do == sim.DoBreak {
 				l.begin(place{name: a.Rule}, "rule", answer.Facts{Rule: a.Rule}, sim.Action{Do: sim.DoMend, Rule: a.Rule})
 			}
 		},
@@ -101,7 +103,8 @@ var catalog = []kind{
 		}},
 		standing: func(in *inventory) {
 			if every := in.Config.SnapshotEvery; every != 0 {
-				in.add(Fault, blameDelay, "overtaken", answer.Facts{Count: uint64(every)}, sim.Action{Do: sim.DoConfigure, SnapshotEvery: new(0)})
+				turnOff := sim.Action{Do: sim.DoConfigure, SnapshotEvery: new(0)}
+				in.add(Fault, blameDelay, "overtaken", answer.Facts{Count: uint64(every)}, turnOff)
 			}
 		},
 	},
@@ -153,7 +156,8 @@ var catalog = []kind{
 			}
 			for a := raft.NodeID(1); int(a) <= len(in.Servers); a++ {
 				for b := a + 1; int(b) <= len(in.Servers); b++ {
-					cuts := slices.DeleteFunc([][2]raft.NodeID{{a, b}, {b, a}}, func(l [2]raft.NodeID) bool { return !slices.Contains(in.State.Cuts, l) })
+					isOpen := func(l [2]raft.NodeID) bool { return !slices.Contains(in.State.Cuts, l) }
+					cuts := slices.DeleteFunc([][2]raft.NodeID{{a, b}, {b, a}}, isOpen)
 					if len(cuts) > 0 {
 						add(cuts, sim.Action{Do: sim.DoHeal, From: a, To: b}).MayBeRefused = partitioned
 					}
@@ -178,11 +182,15 @@ var catalog = []kind{
 		standing: func(in *inventory) {
 			for i := range in.Servers {
 				s := &in.Servers[i]
-				f, backlog := in.of(s.ID, "slowDisk"), in.Cluster.DiskBusyUntil(s.ID)-in.Now
+				f := in.of(s.ID, "slowDisk")
+				backlog := in.Cluster.DiskBusyUntil(s.ID)-in.Now
 				fix := sim.Action{Do: sim.DoDisk, Server: s.ID, Write: new(healthy.DiskWrite), Flush: true}
-				if f.Span = s.Shown.Disk.Write; f.Span > healthy.DiskWrite {
+				switch {
+				case s.Shown.Disk.Write > healthy.DiskWrite:
+					f.Span = s.Shown.Disk.Write
 					in.add(Fault, blameDelay, "slowDisk", f, fix)
-				} else if f.Span = backlog; backlog > healthy.Heartbeat {
+				case backlog > healthy.Heartbeat:
+					f.Span = backlog
 					in.add(Fault, blameDelay, "queue", f, fix)
 				}
 			}
@@ -212,7 +220,8 @@ var catalog = []kind{
 		codes: map[string]Traits{"down": {Weight: stops, Plain: true, Grouped: true}, "former": {}},
 		verbs: []string{"crash", "restart"},
 		track: func(l *lineup, a *sim.Action) {
-			if l.end(process(a)); a.Do == sim.DoCrash {
+			l.end(process(a))
+			if a.Do == sim.DoCrash {
 				l.begin(process(a), "down", on(a), sim.Action{Do: sim.DoRestart, Server: a.Server})
 			}
 		},
@@ -220,7 +229,8 @@ var catalog = []kind{
 			for i := range in.Servers {
 				switch s := &in.Servers[i]; {
 				case s.Shown.Former > 0:
-					in.add(Fault, blameOutage, "former", answer.Facts{Server: s.ID}, sim.Action{Do: sim.DoWipe, Server: s.ID}, sim.Action{Do: sim.DoRestart, Server: s.ID})
+					in.add(Fault, blameOutage, "former", answer.Facts{Server: s.ID},
+						sim.Action{Do: sim.DoWipe, Server: s.ID}, sim.Action{Do: sim.DoRestart, Server: s.ID})
 				case !s.Up:
 					in.add(Fault, blameOutage, "down", in.of(s.ID, "down"), sim.Action{Do: sim.DoRestart, Server: s.ID})
 				}
@@ -231,7 +241,8 @@ var catalog = []kind{
 		codes: map[string]Traits{"frozen": {Weight: stops, Plain: true, Grouped: true}},
 		verbs: []string{"freeze", "thaw"},
 		track: func(l *lineup, a *sim.Action) {
-			if l.end(process(a)); a.Do == sim.DoFreeze {
+			l.end(process(a))
+			if a.Do == sim.DoFreeze {
 				l.begin(process(a), "frozen", on(a), sim.Action{Do: sim.DoThaw, Server: a.Server})
 			}
 		},
@@ -247,7 +258,8 @@ var catalog = []kind{
 		track: func(l *lineup, a *sim.Action) {
 			f, member := on(a), place{name: "member", server: a.Server}
 			l.servers, f.Reason = max(l.servers, int(a.Server)), a.Do
-			if l.end(member); a.Do == sim.DoRemoveServer { // it may go on disrupting the others
+			l.end(member)
+			if a.Do == sim.DoRemoveServer { // it may go on disrupting the others
 				l.begin(member, "membership", f, sim.Action{Do: sim.DoAddServer, Server: a.Server})
 			} else {
 				l.once("membership", f)
@@ -256,7 +268,9 @@ var catalog = []kind{
 		standing: func(in *inventory) {
 			leader, g := in.Leading(), in.goal
 			for _, id := range in.Where(func(s *view.Server) bool { return leader != nil && s != leader }) {
-				s, f, wanted := in.Server(id), answer.Facts{Server: id, Peer: leader.ID}, id == g.Server || id == g.Peer
+				s := in.Server(id)
+				f := answer.Facts{Server: id, Peer: leader.ID}
+				wanted := id == g.Server || id == g.Peer
 				switch {
 				case !slices.Contains(leader.Conf.Members(), id) && (wanted || s.Runs() && s.Campaigns):
 					in.add(Fault, blameLoss, "outsider", f, sim.Action{Do: sim.DoAddServer, Server: id}).MayBeRefused = true
@@ -269,7 +283,9 @@ var catalog = []kind{
 	{ // A joint configuration waits for a command.
 		codes: map[string]Traits{"joint": {}},
 		standing: func(in *inventory) {
-			if leader := in.Leading(); leader != nil && leader.Conf.Joint() && in.Cluster.SettingsOf(leader.ID).ManualLeave && in.goal.Code == answer.GoalPossible {
+			leader := in.Leading()
+			waitsInJoint := leader != nil && leader.Conf.Joint() && in.Cluster.SettingsOf(leader.ID).ManualLeave
+			if waitsInJoint && in.goal.Code == answer.GoalPossible {
 				in.add(Fault, blameSettings, "joint", answer.Facts{Server: leader.ID}, sim.Action{Do: sim.DoLeaveJoint}).MayBeRefused = true
 			}
 		},
@@ -293,7 +309,8 @@ var catalog = []kind{
 				verb: "configure", name: "clockDrift", relative: true,
 				move: func(to, from *sim.Action) { to.ClockDrift = from.ClockDrift },
 				describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
-					return codeIf(c.ClockDrift != before.ClockDrift, "option"), answer.Facts{Key: "clockDrift", Share: float64(c.ClockDrift) / 1e6}
+					f := answer.Facts{Key: "clockDrift", Share: float64(c.ClockDrift) / 1e6}
+					return codeIf(c.ClockDrift != before.ClockDrift, "option"), f
 				},
 			},
 			option("preVote", func(a *sim.Action) **bool { return &a.PreVote }),
@@ -305,7 +322,8 @@ var catalog = []kind{
 		},
 		standing: func(in *inventory) {
 			if !in.Paxos && !in.Config.PreVote && in.goal.Code == answer.GoalLeader {
-				in.add(Workaround, 0, "unrest", answer.Facts{Rule: raft.RulePreVote.String()}, sim.Action{Do: sim.DoConfigure, PreVote: new(true)})
+				in.add(Workaround, 0, "unrest", answer.Facts{Rule: raft.RulePreVote.String()},
+					sim.Action{Do: sim.DoConfigure, PreVote: new(true)})
 			}
 			if f, ok := in.Holdouts(); ok {
 				in.add(Workaround, 0, "holdout", f, sim.Action{Do: sim.DoConfigure, CheckQuorum: new(true)})
@@ -314,7 +332,8 @@ var catalog = []kind{
 				in.add(Workaround, 0, "waitsForDisk", answer.Facts{}, sim.Action{Do: sim.DoConfigure, WaitForDisk: new(false)})
 			}
 			if !in.Paxos && !in.Config.LeaderLease && in.goal.Code == answer.GoalLease {
-				in.add(Workaround, 0, "leaseOff", answer.Facts{}, sim.Action{Do: sim.DoConfigure, LeaderLease: new(true), CheckQuorum: new(true)})
+				in.add(Workaround, 0, "leaseOff", answer.Facts{},
+					sim.Action{Do: sim.DoConfigure, LeaderLease: new(true), CheckQuorum: new(true)})
 			}
 		},
 	},
@@ -322,10 +341,12 @@ var catalog = []kind{
 		codes: map[string]Traits{"clientTimeout": {}, "sessions": {}},
 		start: func(l *lineup, first *sim.Config) {
 			if first.ClientTimeout != 0 {
-				l.begin(place{name: "clientTimeout"}, "clientTimeout", answer.Facts{Span: first.ClientTimeout}).Reset = func(c *sim.Config) { c.ClientTimeout = 0 }
+				s := l.begin(place{name: "clientTimeout"}, "clientTimeout", answer.Facts{Span: first.ClientTimeout})
+				s.Reset = func(c *sim.Config) { c.ClientTimeout = 0 }
 			}
 			if first.Sessions != 0 {
-				l.begin(place{name: "sessions"}, "sessions", answer.Facts{Count: uint64(first.Sessions)}).Reset = func(c *sim.Config) { c.Sessions = 0 }
+				s := l.begin(place{name: "sessions"}, "sessions", answer.Facts{Count: uint64(first.Sessions)})
+				s.Reset = func(c *sim.Config) { c.Sessions = 0 }
 			}
 		},
 	},
@@ -363,7 +384,8 @@ var catalog = []kind{
 		codes: map[string]Traits{"workload": {}},
 		verbs: []string{"workload"},
 		track: func(l *lineup, a *sim.Action) {
-			if l.end(place{name: a.Do}); a.Clients != nil && *a.Clients > 0 {
+			l.end(place{name: a.Do})
+			if a.Clients != nil && *a.Clients > 0 {
 				l.begin(place{name: a.Do}, "workload", on(a), sim.Action{Do: sim.DoWorkload, Clients: new(0)})
 			}
 		},

@@ -47,7 +47,7 @@ type Traits struct {
 	// delays reports whether a wait on a critical path is of the kind that it causes. If it's nil, those are the waits
 	// that have the code as their kind or reason.
 	delays func(*Suspect, critical.Part) bool
-	// spoils is the reason for which it makes elections fail, as on a critical path.
+	// spoils is the Reason of a critical.LostElection that this fault can cause.
 	spoils string
 }
 
@@ -64,7 +64,8 @@ const (
 var traits, trackers, settings = index(catalog)
 
 func index(catalog []kind) (traits map[string]Traits, trackers map[string]func(*lineup, *sim.Action), settings []*setting) {
-	traits, trackers = map[string]Traits{}, map[string]func(*lineup, *sim.Action){}
+	traits = map[string]Traits{}
+	trackers = map[string]func(*lineup, *sim.Action){}
 	for _, k := range catalog {
 		maps.Copy(traits, k.codes)
 		for _, verb := range k.verbs {
@@ -78,7 +79,7 @@ func index(catalog []kind) (traits map[string]Traits, trackers map[string]func(*
 // TraitsOf returns the traits of a code.
 func TraitsOf(code string) Traits { return traits[code] }
 
-// alias is the code that the API has for a fault in the way of one goal.
+// alias is the code that the API uses for a fault when it blocks a particular goal.
 type alias struct {
 	code, goal, published string
 	onlyPaxos             bool
@@ -92,7 +93,7 @@ var aliases = []alias{
 	{"handOver", answer.GoalLease, "leaseVoid", false},
 }
 
-// PublishedCode returns the code that the API has for a cause in the way of this goal.
+// PublishedCode returns the code that the API uses for a cause that blocks this goal.
 func PublishedCode(v *view.View, code string, g *answer.Goal) string {
 	for _, a := range aliases {
 		if a.code == code && a.goal == g.Code && (v.Paxos || !a.onlyPaxos) {

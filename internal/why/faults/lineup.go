@@ -28,7 +28,8 @@ func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspec
 	known := len(l.all)
 	for i := range h.Commands {
 		l.command, l.event = i, h.Commands[i].Event
-		if l.observe(&h.Commands[i].Action); l.event.At <= until {
+		l.observe(&h.Commands[i].Action)
+		if l.event.At <= until {
 			known = len(l.all)
 		}
 	}
@@ -51,7 +52,14 @@ func SettingsAt(h *history.History, first sim.Config, at raft.Micros, id raft.No
 }
 
 func newLineup(first *sim.Config, until raft.Micros) *lineup {
-	l := &lineup{open: map[place]*Suspect{}, own: map[place]*sim.Action{}, cfg: healthy, servers: first.Servers, until: until, command: history.Initial}
+	l := &lineup{
+		open:    map[place]*Suspect{},
+		own:     map[place]*sim.Action{},
+		cfg:     healthy,
+		servers: first.Servers,
+		until:   until,
+		command: history.Initial,
+	}
 	l.cfg.Algorithm = first.Algorithm
 	if first.Start != nil {
 		l.servers = len(first.Start.Servers)
@@ -81,11 +89,13 @@ func newLineup(first *sim.Config, until raft.Micros) *lineup {
 
 func (l *lineup) begin(p place, code string, f answer.Facts, undo ...sim.Action) *Suspect {
 	l.end(p)
-	if f.At = l.event.At; l.event.Exists() {
+	f.At = l.event.At
+	if l.event.Exists() {
 		f.Events = []answer.Citation{l.event}
 	}
 	s := &Suspect{Culprit: answer.Culprit{Code: code, Facts: f}, Command: l.command, place: p, Undo: undo}
-	l.all, l.open[p] = append(l.all, s), s
+	l.all = append(l.all, s)
+	l.open[p] = s
 	return s
 }
 
@@ -126,14 +136,15 @@ func on(a *sim.Action) answer.Facts {
 	return answer.Facts{Servers: []raft.NodeID{a.Server}}
 }
 
-// process is the place of whatever stops a command's server.
+// process is the place that crashes, freezes and wipes of a command's server share.
 func process(a *sim.Action) place { return place{name: "process", server: a.Server} }
 
 func (l *lineup) cut(a *sim.Action) {
 	var links [][2]raft.NodeID
 	switch a.Do {
 	case sim.DoCut:
-		if links = append(links, [2]raft.NodeID{a.From, a.To}); a.Both {
+		links = append(links, [2]raft.NodeID{a.From, a.To})
+		if a.Both {
 			links = append(links, [2]raft.NodeID{a.To, a.From})
 		}
 	case sim.DoHeal:
@@ -194,7 +205,8 @@ func (l *lineup) configure(a *sim.Action) {
 			f.Servers = []raft.NodeID{server}
 		}
 		normal := healthy
-		if normal.Algorithm = before.Algorithm; s.relative {
+		normal.Algorithm = before.Algorithm
+		if s.relative {
 			normal = before
 		}
 		undo := sim.Action{Do: a.Do, Server: a.Server, From: a.From, To: a.To}

@@ -84,6 +84,7 @@ func crossing(groups [][]raft.NodeID, servers int) [][2]raft.NodeID {
 	return links
 }
 
+// healing returns the commands that heal links. One command heals both directions.
 func healing(links [][2]raft.NodeID) []sim.Action {
 	var all []sim.Action
 	for _, l := range links {

@@ -10,7 +10,7 @@ import (
 // A server that loses messages on its links to all the others has one fault, although each link has its own command. If the
 // searches tried those links one by one, they would blame whichever one happens to shift the random numbers enough.
 
-// ofLossyServers returns those of some links that belong to a server which they connect to every other server.
+// ofLossyServers keeps only the links of servers that have one of these links to every other server.
 func ofLossyServers(links [][2]raft.NodeID, servers int) [][2]raft.NodeID {
 	peers := map[raft.NodeID][]raft.NodeID{}
 	for _, l := range links {
@@ -48,7 +48,7 @@ func groupLossy[T any](items []T, servers int, lossOf func(T) (answer.Facts, boo
 	return groups
 }
 
-// Bundle replaces the links of lossy servers with one suspect, if they were lossy at some time from then on.
+// Bundle replaces the links of lossy servers with one suspect, if they were lossy at or after the time from.
 func Bundle(suspects []*Suspect, servers int, from raft.Micros) (all []*Suspect) {
 	lossOf := func(s *Suspect) (answer.Facts, bool) { return s.Facts, s.Code == "lossy" && s.Overlaps(from) }
 	for _, group := range groupLossy(suspects, servers, lossOf) {

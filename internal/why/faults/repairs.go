@@ -39,7 +39,9 @@ const (
 
 // Joins reports whether two repairs can be listed as one obstacle.
 func (r *Repair) Joins(other *Repair) bool {
-	return r.Code == other.Code && len(r.Commands) == 1 && len(other.Commands) == 1 && r.Server == other.Server && traits[r.Code].Grouped
+	sameKind := r.Code == other.Code && r.Server == other.Server
+	oneCommandEach := len(r.Commands) == 1 && len(other.Commands) == 1
+	return sameKind && oneCommandEach && traits[r.Code].Grouped
 }
 
 // inventory collects repairs in an order in which their commands can be given.
@@ -84,7 +86,7 @@ func (in *inventory) origin(match func(*Suspect) bool) []answer.Citation {
 }
 
 // eachNetwork visits the whole network, and then each link that has values of its own. own has only those values,
-// because the others are repaired with the whole network. command is the beginning of a repair.
+// because the others are repaired with the whole network. command addresses that network or link, and has no values yet.
 func (in *inventory) eachNetwork(visit func(own, actual sim.Network, command sim.Action, links [][2]raft.NodeID)) {
 	visit(in.Config.Network, in.Config.Network, sim.Action{Do: sim.DoNetwork}, nil)
 	for _, l := range in.State.Links {
@@ -115,7 +117,10 @@ func (in *inventory) forgotten() {
 	for _, p := range leader.Peers {
 		if s := in.Server(p.ID); p.MatchIndex > s.LastIndex() {
 			f := in.of(s.ID, "wiped")
-			f.Server, f.Peer, f.Index, f.PeerIndex = s.ID, leader.ID, s.LastIndex(), p.MatchIndex
+			f.Server = s.ID
+			f.Peer = leader.ID
+			f.Index = s.LastIndex()
+			f.PeerIndex = p.MatchIndex
 			if n := len(in.History.Leaders); n > 0 && len(f.Events) > 0 && f.Events[0].Seq > in.History.Leaders[n-1].Elected.Seq {
 				f.Reason = "wiped"
 			} else {
@@ -126,7 +131,8 @@ func (in *inventory) forgotten() {
 					in.add(Workaround, 0, "forgotten", f, sim.Action{Do: sim.DoTransfer, To: to})
 				}
 			}
-			in.add(Workaround, 0, "forgotten", f, sim.Action{Do: sim.DoCrash, Server: leader.ID}, sim.Action{Do: sim.DoRestart, Server: leader.ID})
+			in.add(Workaround, 0, "forgotten", f,
+				sim.Action{Do: sim.DoCrash, Server: leader.ID}, sim.Action{Do: sim.DoRestart, Server: leader.ID})
 		}
 	}
 }

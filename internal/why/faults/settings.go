@@ -139,8 +139,13 @@ func valuesOf(c *sim.Config) *sim.Action {
 		ElectionTimeout: &c.ElectionTimeout, Heartbeat: &c.Heartbeat, MaxInFlight: &c.MaxInFlight, WaitForDisk: &c.WaitForDisk,
 	}
 	if c.Algorithm == sim.Raft {
-		a.MaxBatch, a.SnapshotChunk, a.SnapshotEvery, a.ClockDrift = &c.MaxEntriesPerAppend, &c.SnapshotChunk, &c.SnapshotEvery, &c.ClockDrift
-		a.PreVote, a.CheckQuorum, a.LeaderLease = &c.PreVote, &c.CheckQuorum, &c.LeaderLease
+		a.MaxBatch = &c.MaxEntriesPerAppend
+		a.SnapshotChunk = &c.SnapshotChunk
+		a.SnapshotEvery = &c.SnapshotEvery
+		a.ClockDrift = &c.ClockDrift
+		a.PreVote = &c.PreVote
+		a.CheckQuorum = &c.CheckQuorum
+		a.LeaderLease = &c.LeaderLease
 		a.EmptyHeartbeats, a.ManualLeave = &c.EmptyHeartbeats, &c.ManualLeave
 	}
 	return a
@@ -163,7 +168,7 @@ func changedBy(c sim.Config, a *sim.Action) sim.Config {
 	return c
 }
 
-// overlaid returns a command that also has the values of an earlier one, which may be nil, where it has none itself.
+// overlaid fills in a command's unset fields from an earlier command, which may be nil.
 func overlaid(earlier *sim.Action, a sim.Action) *sim.Action {
 	for i, own := 0, reflect.ValueOf(&a).Elem(); earlier != nil && i < own.NumField(); i++ {
 		if f := own.Field(i); f.Kind() == reflect.Pointer && f.IsNil() {

@@ -13,13 +13,13 @@ import (
 // it out of a replay. Whether it mattered is for an inquiry to find out.
 type Suspect struct {
 	answer.Culprit
-	Command int      // its position among the run's commands, or initial
+	Command int      // its position among the run's commands, or history.Initial
 	setting *setting // nil if the whole command is the suspect
 	place   place
 	Instant bool              // a single command that nothing ends
 	Undo    []sim.Action      // these end it
-	Reset   func(*sim.Config) // set instead of undo if no command can change it
-	parts   []*Suspect        // what it stands for, if it comes from Bundle
+	Reset   func(*sim.Config) // set instead of Undo if no command can change it
+	parts   []*Suspect        // the suspects that Bundle replaced with this one
 }
 
 // place identifies what a command changes. The next command for the same place ends the suspect.
@@ -28,14 +28,16 @@ type place struct {
 	server, target raft.NodeID
 }
 
+// Lasts reports whether the suspect is still in force.
 func (s *Suspect) Lasts() bool { return !s.Instant && s.Until == 0 }
 
-// Overlaps reports whether the suspect was in force at some time from then on.
+// Overlaps reports whether the suspect was in force at or after a time.
 func (s *Suspect) Overlaps(from raft.Micros) bool { return s.Lasts() || max(s.At, s.Until) >= from }
 
 // Isolates reports whether the suspect stops a server or cuts one of its links.
 func (s *Suspect) Isolates(id raft.NodeID) bool {
-	return s.setting == nil && (slices.Contains(s.Servers, id) || slices.ContainsFunc(s.Links, func(l [2]raft.NodeID) bool { return l[0] == id || l[1] == id }))
+	touches := func(l [2]raft.NodeID) bool { return l[0] == id || l[1] == id }
+	return s.setting == nil && (slices.Contains(s.Servers, id) || slices.ContainsFunc(s.Links, touches))
 }
 
 // Traits returns the traits of the suspect's code.
@@ -46,8 +48,16 @@ func (s *Suspect) IsSetting() bool { return s.setting != nil }
 
 // IsUsual reports whether the suspect is one of the usual conditions of a run, which are only blamed if no fault is.
 func (s *Suspect) IsUsual() bool {
-	return s.Code == "option" && s.Key != "waitForDisk" || s.Code == "workload" ||
-		s.Code == "timing" && len(s.Servers) == 0 && [2]raft.Micros{s.Span, s.Longest} == healthy.ElectionTimeout && s.Heartbeat == healthy.Heartbeat
+	switch s.Code {
+	case "option":
+		return s.Key != "waitForDisk"
+	case "workload":
+		return true
+	case "timing":
+		isDefault := [2]raft.Micros{s.Span, s.Longest} == healthy.ElectionTimeout && s.Heartbeat == healthy.Heartbeat
+		return len(s.Servers) == 0 && isDefault
+	}
+	return false
 }
 
 // IsGenerous reports whether the suspect gives the whole cluster timeouts that are safe, if long.
@@ -55,10 +65,11 @@ func (s *Suspect) IsGenerous() bool { return len(s.Servers) == 0 && isGenerous(s
 
 // IsPatient reports whether the suspect gives the whole cluster longer random election timeouts than usual, as real systems have.
 func (s *Suspect) IsPatient() bool {
-	return (s.Code == "timing" || s.Code == "narrow") && s.Reason == "" && len(s.Servers) == 0 && s.Span > healthy.ElectionTimeout[1]
+	setsRandomTimeouts := (s.Code == "timing" || s.Code == "narrow") && s.Reason == ""
+	return setsRandomTimeouts && len(s.Servers) == 0 && s.Span > healthy.ElectionTimeout[1]
 }
 
-// BreaksLease reports whether the suspect gives one server another clock or other settings than a lease assumes.
+// BreaksLease reports whether the suspect changes one server's clock or settings, which a lease assumes to be like the others'.
 func (s *Suspect) BreaksLease() bool {
 	return s.Traits().BreaksLease || s.setting != nil && s.setting.verb == "configure" && len(s.Servers) > 0
 }
@@ -104,8 +115,10 @@ func afterLoss(reason string) func(*Suspect, critical.Part) bool {
 
 // Joins reports whether two suspects can be named as one cause.
 func (s *Suspect) Joins(other *Suspect) bool {
-	return s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key && (s.Reason == other.Reason || s.Code == "limits") && s.Rate == other.Rate &&
-		s.Share == other.Share && len(s.Servers) > 0 == (len(other.Servers) > 0) && len(s.Links) > 0 == (len(other.Links) > 0)
+	sameKind := s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key
+	sameValues := (s.Reason == other.Reason || s.Code == "limits") && s.Rate == other.Rate && s.Share == other.Share
+	sameScope := (len(s.Servers) > 0) == (len(other.Servers) > 0) && (len(s.Links) > 0) == (len(other.Links) > 0)
+	return sameKind && sameValues && sameScope
 }
 
 // Merged returns one culprit for each kind of suspect, with the values of the first.
@@ -115,14 +128,18 @@ func Merged(suspects []*Suspect) []answer.Culprit {
 	for _, s := range suspects {
 		i := slices.IndexFunc(firsts, s.Joins)
 		if i < 0 {
-			i, firsts, all = len(all), append(firsts, s), append(all, s.Culprit)
+			i = len(all)
+			firsts = append(firsts, s)
+			all = append(all, s.Culprit)
 		}
 		c := &all[i]
 		c.Requested = c.Requested || s.Requested
 		c.Servers = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Servers, s.Servers))))
-		c.Links = slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Links, s.Links)), func(a, b [2]raft.NodeID) int { return slices.Compare(a[:], b[:]) }))
+		byEnds := func(a, b [2]raft.NodeID) int { return slices.Compare(a[:], b[:]) }
+		c.Links = slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Links, s.Links)), byEnds))
 		c.Events = answer.Latest(slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Events, s.Events)), answer.BySeq)))
-		if c.At = min(c.At, s.At); s.Lasts() || c.Until == 0 {
+		c.At = min(c.At, s.At)
+		if s.Lasts() || c.Until == 0 {
 			c.Until = 0
 		} else {
 			c.Until = max(c.Until, s.Until)
@@ -143,11 +160,13 @@ func Merged(suspects []*Suspect) []answer.Culprit {
 	}
 	for i, first := range firsts {
 		lasting := slices.DeleteFunc(slices.Clone(suspects), func(s *Suspect) bool { return !s.Joins(first) || !s.Lasts() })
-		all[i].Partly = len(lasting) > 0 && (slices.ContainsFunc(all[i].Servers, func(id raft.NodeID) bool {
+		serverRecovered := slices.ContainsFunc(all[i].Servers, func(id raft.NodeID) bool {
 			return !slices.ContainsFunc(lasting, func(s *Suspect) bool { return slices.Contains(s.Servers, id) })
-		}) || slices.ContainsFunc(all[i].Links, func(link [2]raft.NodeID) bool {
+		})
+		linkRecovered := slices.ContainsFunc(all[i].Links, func(link [2]raft.NodeID) bool {
 			return !slices.ContainsFunc(lasting, func(s *Suspect) bool { return slices.Contains(s.Links, link) })
-		}))
+		})
+		all[i].Partly = len(lasting) > 0 && (serverRecovered || linkRecovered)
 	}
 	return all
 }

@@ -38,7 +38,7 @@ type Operation struct {
 	sim.Operation
 	Began, Ended answer.Citation
 
-	Command int         // the position of the command that started it, or initial
+	Command int         // the position of the command that started it, or Initial
 	First   raft.NodeID // the first server that its client asked, if it knew no leader
 	Known   raft.Index  // the highest index that was marked as committed when the operation began
 	Placed  []Record    // the entries that leaders created for it
@@ -76,12 +76,24 @@ func (o *Operation) Facts() answer.Facts {
 }
 
 func (h *clientHistory) init() {
-	h.Operations, h.byEvent, h.bySerial = map[uint64]*Operation{}, map[uint64]uint64{}, map[serial]uint64{}
-	h.Current, h.forwarded, h.served = map[sim.Party]uint64{}, map[forwardedRead]uint64{}, map[sim.Party]bool{}
+	h.Operations = map[uint64]*Operation{}
+	h.byEvent = map[uint64]uint64{}
+	h.bySerial = map[serial]uint64{}
+	h.Current = map[sim.Party]uint64{}
+	h.forwarded = map[forwardedRead]uint64{}
+	h.served = map[sim.Party]bool{}
 }
 
 func (h *clientHistory) clone() clientHistory {
-	c := clientHistory{maps.Clone(h.Operations), maps.Clone(h.byEvent), maps.Clone(h.bySerial), maps.Clone(h.Current), maps.Clone(h.forwarded), maps.Clone(h.served), h.serving}
+	c := clientHistory{
+		Operations: maps.Clone(h.Operations),
+		byEvent:    maps.Clone(h.byEvent),
+		bySerial:   maps.Clone(h.bySerial),
+		Current:    maps.Clone(h.Current),
+		forwarded:  maps.Clone(h.forwarded),
+		served:     maps.Clone(h.served),
+		serving:    h.serving,
+	}
 	for id, o := range c.Operations {
 		own := *o
 		own.Trail = slices.Clone(o.Trail)
@@ -116,7 +128,8 @@ func (h *History) observeOperation(e *sim.Event) {
 	case sim.Retried:
 		o.Previous, o.Reason = o.Asked, e.Reason
 	case sim.Returned:
-		o.Ended, h.served[o.Client] = citation(e), o.Outcome != sim.OutcomeUnknown
+		o.Ended = citation(e)
+		h.served[o.Client] = o.Outcome != sim.OutcomeUnknown
 		delete(h.Current, o.Client)
 		delete(h.forwarded, forwardedRead{sim.Server(o.Asked), o.read})
 		if o.Outcome != sim.OutcomeUnknown {
@@ -155,10 +168,14 @@ func (h *History) observeRequest(e *sim.Event) {
 	}
 	if e.Kind == sim.Sent {
 		delete(h.forwarded, forwardedRead{sim.Server(o.Asked), o.read})
-		if o.Proof = nil; !h.served[m.From] {
+		o.Proof = nil
+		if !h.served[m.From] {
 			o.First = cmp.Or(o.First, raft.NodeID(m.To))
 		}
-		o.Asked, o.Attempt, o.read, o.Trail = raft.NodeID(m.To), m.Client.Serial(), 0, o.Trail[:0]
+		o.Asked = raft.NodeID(m.To)
+		o.Attempt = m.Client.Serial()
+		o.read = 0
+		o.Trail = o.Trail[:0]
 	}
 	if m.Client.Serial() == o.Attempt && m.To == sim.Server(o.Asked) {
 		o.Trail = o.Trail[:0]
@@ -210,7 +227,9 @@ func (h *History) observeForwarding(e *sim.Event) {
 
 // reach records a milestone of the current request.
 func (o *Operation) reach(e *sim.Event, code string, f answer.Facts) {
-	f.Client, f.Operation, f.Events = o.Client.String(), o.ID, []answer.Citation{citation(e)}
+	f.Client = o.Client.String()
+	f.Operation = o.ID
+	f.Events = []answer.Citation{citation(e)}
 	o.Trail = append(o.Trail, answer.Claim{Kind: answer.Past, Code: code, Facts: f})
 }
 

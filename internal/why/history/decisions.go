@@ -8,7 +8,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Decision is the step in which a server applied the rule that decided an outcome, with the numbers that it went by.
+// Decision is the step in which a server applied the rule that decided an outcome, with the numbers that it used.
 type Decision struct {
 	event  answer.Citation
 	reason string // counted, read or lease
@@ -24,7 +24,8 @@ type Decision struct {
 // Claim returns the decision as a claim about the past.
 func (d *Decision) Claim() answer.Claim {
 	f := answer.Facts{
-		Server: d.event.Server, Reason: d.reason, Rule: d.rule, PeerIndex: d.index, Term: d.term, At: d.event.At, Span: d.age, Longest: d.duration,
+		Server: d.event.Server, Reason: d.reason, Rule: d.rule, PeerIndex: d.index, Term: d.term,
+		At: d.event.At, Span: d.age, Longest: d.duration,
 		Servers: members(d.voters), Tally: tallyOf(d.tally), Old: tallyOf(d.old), Events: []answer.Citation{d.event},
 	}
 	return answer.Claim{Kind: answer.Past, Code: "decided", Facts: f}
@@ -60,7 +61,10 @@ func (h *History) Victory(l *Leadership) answer.Facts {
 	if !l.votes.Reached {
 		return f
 	}
-	f.Servers, f.Tally, f.Old, f.Reason = members(l.voters), new(l.votes.Tally), l.votes.Old, "won"
+	f.Servers = members(l.voters)
+	f.Tally = new(l.votes.Tally)
+	f.Old = l.votes.Old
+	f.Reason = "won"
 	if l.Campaign.Reason == "forced" {
 		f.Reason = "forced"
 	} else if l.Campaign.Reason == "expired" && h.firstCampaign[l.Term].Server == l.Server && !h.paxos {
@@ -77,11 +81,17 @@ func counted(e *sim.Event) *Decision {
 	}
 	d := &Decision{event: citation(e), reason: "counted"}
 	if p := e.Paxos; p != nil {
-		d.rule, d.index, d.voters = e.PaxosRule.String(), raft.Index(p.Slot), bits(p.Servers)
+		d.rule = e.PaxosRule.String()
+		d.index = raft.Index(p.Slot)
+		d.voters = bits(p.Servers)
 		d.tally = raft.Majority{Have: len(p.Servers), Needed: p.Needed, Voters: p.Voters}
 		return d
 	}
-	d.index, d.term, d.voters, d.tally, d.old = e.Fact.Index, e.Fact.Term, bits(e.Fact.Servers), e.Fact.Majority, e.Fact.Outgoing
+	d.index = e.Fact.Index
+	d.term = e.Fact.Term
+	d.voters = bits(e.Fact.Servers)
+	d.tally = e.Fact.Majority
+	d.old = e.Fact.Outgoing
 	if d.old.Voters == 0 { // the core only splits the count in a joint configuration
 		d.tally.Have = len(e.Fact.Servers)
 	}
@@ -102,7 +112,10 @@ func (h *History) observeProof(e *sim.Event) {
 		return
 	case raft.ReasonLease: // in the same step as the request
 		if o := h.Operations[h.serving]; o != nil && o.awaitsProof(e.Server) {
-			d.reason, d.rule, d.age, d.duration = "lease", "", f.Waited, f.Deadline
+			d.reason = "lease"
+			d.rule = ""
+			d.age = f.Waited
+			d.duration = f.Deadline
 			if d.age >= d.duration { // only with a rule turned off
 				d.reason = "leaseOver"
 			}

@@ -89,7 +89,9 @@ type shadowLog struct {
 }
 
 func (h *entryHistory) init(cfg *sim.Config) {
-	h.Created, h.Commits, h.accepted = map[Position]Record{}, map[raft.Index][]Commit{}, map[Position]uint16{}
+	h.Created = map[Position]Record{}
+	h.Commits = map[raft.Index][]Commit{}
+	h.accepted = map[Position]uint16{}
 	h.adoptions = map[raft.Index]Adoption{}
 	var founders raft.Conf
 	for id := range cfg.Servers {
@@ -115,8 +117,12 @@ func (h *entryHistory) init(cfg *sim.Config) {
 func (h *entryHistory) clone() entryHistory {
 	c := *h
 	c.adoptions = maps.Clone(h.adoptions)
-	c.Created, c.Commits, c.Losses = maps.Clone(h.Created), maps.Clone(h.Commits), slices.Clone(h.Losses)
-	c.SnapshotLosses, c.accepted, c.mistakes = slices.Clone(h.SnapshotLosses), maps.Clone(h.accepted), slices.Clone(h.mistakes)
+	c.Created = maps.Clone(h.Created)
+	c.Commits = maps.Clone(h.Commits)
+	c.Losses = slices.Clone(h.Losses)
+	c.SnapshotLosses = slices.Clone(h.SnapshotLosses)
+	c.accepted = maps.Clone(h.accepted)
+	c.mistakes = slices.Clone(h.mistakes)
 	for index, all := range c.Commits {
 		c.Commits[index] = slices.Clone(all)
 	}
@@ -136,7 +142,8 @@ func (h *History) observeLog(e *sim.Event) {
 			h.create(e, first, first.Kind == raft.Normal)
 		}
 	case sim.Proposed:
-		if h.create(e, slotOf(e), e.Reason == "client"); e.Paxos.Reason == paxos.ReasonFound {
+		h.create(e, slotOf(e), e.Reason == "client")
+		if e.Paxos.Reason == paxos.ReasonFound {
 			h.observeAdoption(e)
 		}
 	case sim.RoleChanged:
@@ -180,7 +187,8 @@ func (h *History) observeLog(e *sim.Event) {
 		h.loseSnapshot(e, l.base, 0)
 		*l = shadowLog{}
 	case sim.Forced:
-		l.entries, h.Forced = append(l.entries, e.Entries...), citation(e)
+		l.entries = append(l.entries, e.Entries...)
+		h.Forced = citation(e)
 	}
 	h.audit(e)
 }
@@ -191,11 +199,14 @@ func (h *History) learn(e *sim.Event, index raft.Index) {
 	if index <= l.Known {
 		return
 	}
-	if next := h.Commits[l.Known+1]; len(next) > 0 && e.At-max(next[0].Event.At, l.added) > 2*(UsualCommit+Healthy.Heartbeat) {
-		if since := max(next[0].Event.At, l.added); since > l.Until {
-			l.Since = since
+	if next := h.Commits[l.Known+1]; len(next) > 0 {
+		since := max(next[0].Event.At, l.added)
+		if e.At-since > 2*(UsualCommit+Healthy.Heartbeat) {
+			if since > l.Until {
+				l.Since = since
+			}
+			l.Until = e.At
 		}
-		l.Until = e.At
 	}
 	l.Known = index
 }
@@ -234,21 +245,23 @@ func (h *History) commit(e *sim.Event, entry raft.Entry) {
 	if h.CommitOf(entry) == nil {
 		c := Commit{Record: Record{e.Server, entry, citation(e)}, Wrong: h.doubted && !h.isCommitted(entry)}
 		c.Early, c.Decision = c.Wrong, counted(e)
-		if h.Commits[entry.Index] = append(h.Commits[entry.Index], c); c.Wrong {
+		h.Commits[entry.Index] = append(h.Commits[entry.Index], c)
+		if c.Wrong {
 			h.mistakes = append(h.mistakes, entry)
 		}
 		h.highest = max(h.highest, entry.Index)
 	}
 }
 
-// install loses the entries that a leader's snapshot neither contains nor leaves in the log.
+// install records the loss of the entries that a leader's snapshot neither contains nor leaves in the log.
 func (h *History) install(e *sim.Event, l *shadowLog) {
 	f := e.Fact
 	h.Lags[e.Server].Installed = Record{e.Server, raft.Entry{Index: f.Index}, citation(e)}
 	var gone []raft.Entry
 	for _, old := range l.entries {
 		_, displaced := h.Displacing(old)
-		if old.Index > f.OwnIndex || old.Index == f.Index && old.Term != f.LogTerm || old.Index < f.Index && displaced {
+		conflicts := old.Index == f.Index && old.Term != f.LogTerm || old.Index < f.Index && displaced
+		if old.Index > f.OwnIndex || conflicts {
 			gone = append(gone, old)
 		}
 	}
@@ -262,7 +275,9 @@ func (h *History) crash(e *sim.Event, l *shadowLog) {
 	h.loseSnapshot(e, l.base, e.LastIndex)
 	h.Lags[e.Server].Crashed = e.At
 	gone := l.cut(e.FromIndex)
-	l.entries, l.base, l.committed = append(l.entries, e.Entries...), 0, 0
+	l.entries = append(l.entries, e.Entries...)
+	l.base = 0
+	l.committed = 0
 	if e.Snapshot != nil {
 		l.base = e.Snapshot.Index
 	}
@@ -274,7 +289,8 @@ func (h *History) crash(e *sim.Event, l *shadowLog) {
 // loseSnapshot records the loss of a snapshot, unless the log on disk still reaches as far.
 func (h *History) loseSnapshot(e *sim.Event, covered, kept raft.Index) {
 	if covered > kept {
-		h.SnapshotLosses = append(h.SnapshotLosses, Loss{Record: Record{e.Server, raft.Entry{Index: covered}, citation(e)}, How: e.Kind.String()})
+		record := Record{e.Server, raft.Entry{Index: covered}, citation(e)}
+		h.SnapshotLosses = append(h.SnapshotLosses, Loss{Record: record, How: e.Kind.String()})
 	}
 }
 

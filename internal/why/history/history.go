@@ -12,8 +12,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// History remembers what the cluster's state has forgotten, with the events that show it. It must observe the run
-// from the beginning.
+// History records facts that the cluster's current state no longer shows, with the events behind them. It must observe
+// the run from the beginning.
 type History struct {
 	paxos bool
 	Votes map[uint64]Vote // by event
@@ -47,8 +47,10 @@ func New(cfg sim.Config) *History {
 func (h *History) Clone() *History {
 	c := *h
 	c.Votes, c.runHistory = maps.Clone(h.Votes), h.runHistory.clone()
-	c.entryHistory, c.clientHistory = h.entryHistory.clone(), h.clientHistory.clone()
-	c.Leaders, c.firstCampaign = slices.Clone(h.Leaders), maps.Clone(h.firstCampaign)
+	c.entryHistory = h.entryHistory.clone()
+	c.clientHistory = h.clientHistory.clone()
+	c.Leaders = slices.Clone(h.Leaders)
+	c.firstCampaign = maps.Clone(h.firstCampaign)
 	return &c
 }
 
@@ -93,15 +95,23 @@ func VoteOf(e *sim.Event) (f answer.Facts, ok bool) {
 	f = answer.Facts{Server: e.Server, Event: e.Seq, Reason: "granted"}
 	switch vote := e.Fact; {
 	case e.Kind == sim.Promised:
-		f.Peer, f.Term, f.PeerTerm, f.Rule = e.Paxos.Peer, raft.Term(e.Paxos.Ballot), raft.Term(e.Paxos.Own), e.PaxosRule.String()
+		f.Peer = e.Paxos.Peer
+		f.Term = raft.Term(e.Paxos.Ballot)
+		f.PeerTerm = raft.Term(e.Paxos.Own)
+		f.Rule = e.PaxosRule.String()
 		if !e.Paxos.OK {
 			f.Reason = "promised"
 		}
 	case e.Kind == sim.Ignored && vote.Reason != raft.ReasonLed:
 		return f, false // a late reply, not a request for a vote
 	default:
-		f.Peer, f.PeerTerm, f.Rule = vote.Peer, vote.Term, e.Rule.String()
-		f.Index, f.LogTerm, f.PeerIndex, f.PeerLog = vote.OwnIndex, vote.OwnTerm, vote.Index, vote.LogTerm
+		f.Peer = vote.Peer
+		f.PeerTerm = vote.Term
+		f.Rule = e.Rule.String()
+		f.Index = vote.OwnIndex
+		f.LogTerm = vote.OwnTerm
+		f.PeerIndex = vote.Index
+		f.PeerLog = vote.LogTerm
 		if !vote.Granted {
 			f.Reason = vote.Reason.String()
 		}

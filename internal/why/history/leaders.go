@@ -10,7 +10,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// leaderHistory records how each leader came to power and how it lost it.
+// leaderHistory records how each leader was elected, and how its leadership ended.
 type leaderHistory struct {
 	Leaders       []Leadership
 	firstCampaign map[raft.Term]Campaign
@@ -54,8 +54,8 @@ type Campaign struct {
 type Transfer struct {
 	To               raft.NodeID
 	Started, Aborted answer.Citation
-	// Obstacle is why it hasn't finished: a message was lost because of a cut, loss or the target being down. Otherwise
-	// it's behind until the leader has told the target to start an election, and slow from then on.
+	// Obstacle is why the transfer hasn't finished. It's "cut", "loss" or "down" if a message was lost. Otherwise it's
+	// "behind" until the leader has told the target to start an election, and "slow" from then on.
 	Obstacle string
 }
 
@@ -93,7 +93,8 @@ func (h *History) observeLink(e *sim.Event) {
 		h.silence[from][to] = lostMessage{}
 	case e.Kind == sim.Lost:
 		h.silence[from][to] = lostMessage{from, m.Type, e.Reason, citation(e)}
-		if (e.Reason == "cut" || e.Reason == "loss") && (len(m.Raft.Entries) > 0 || m.Paxos != nil && m.Paxos.Kind == paxos.Accept) {
+		hasEntries := len(m.Raft.Entries) > 0 || m.Paxos != nil && m.Paxos.Kind == paxos.Accept
+		if hasEntries && (e.Reason == "cut" || e.Reason == "loss") {
 			h.Lags[to].Missed = h.silence[from][to]
 		}
 	}
@@ -116,7 +117,8 @@ func (h *History) observeLeader(e *sim.Event) {
 		}
 	case sim.Transferring:
 		h.observeTransfer(e)
-		if h.aborted[e.Fact.Peer] = (answer.Citation{}); e.Fact.Reason == raft.ReasonAborted {
+		h.aborted[e.Fact.Peer] = answer.Citation{}
+		if e.Fact.Reason == raft.ReasonAborted {
 			h.aborted[e.Fact.Peer] = citation(e)
 		}
 	case sim.Crashed, sim.Frozen:
@@ -136,7 +138,8 @@ func (h *History) observeRole(e *sim.Event) {
 	case clusterfacts.WinsElection(e):
 		h.Transfer = Transfer{}
 		l := Leadership{Server: e.Server, Term: f.Term, Elected: citation(e), Campaign: h.campaigns[e.Server]}
-		l.voters, l.votes = bits(f.Servers), clusterfacts.Count(&h.confs[e.Server], func(id raft.NodeID) bool { return slices.Contains(f.Servers, id) })
+		l.voters = bits(f.Servers)
+		l.votes = clusterfacts.Count(&h.confs[e.Server], func(id raft.NodeID) bool { return slices.Contains(f.Servers, id) })
 		h.Leaders = append(h.Leaders, l)
 	case clusterfacts.StartsElection(e):
 		c := h.timeouts[e.Server]
@@ -154,7 +157,9 @@ func (h *History) observeRole(e *sim.Event) {
 func StepDown(e *sim.Event, term raft.Term) answer.Facts {
 	f := answer.Facts{Server: e.Server, Reason: e.Reason}
 	if e.Reason == "higherTerm" || e.Reason == "higherBallot" {
-		f.Reason, f.Peer, f.PeerTerm = "higherTerm", e.Fact.Peer, term
+		f.Reason = "higherTerm"
+		f.Peer = e.Fact.Peer
+		f.PeerTerm = term
 	}
 	return f
 }
@@ -163,8 +168,11 @@ func (h *History) endLeadership(e *sim.Event, how answer.Facts) {
 	for i := len(h.Leaders) - 1; i >= 0; i-- {
 		if l := &h.Leaders[i]; l.Server == e.Server {
 			if !l.Ended.Exists() {
-				l.Ended, l.End, l.Deposing = citation(e), how, h.firstCampaign[how.PeerTerm]
-				// A server that is cut off may have had that term first. After a later leader's election, the peer only brings the news.
+				l.Ended = citation(e)
+				l.End = how
+				l.Deposing = h.firstCampaign[how.PeerTerm]
+				// Prefer the peer's own campaign, because a server that is cut off may have reached that term first. But if a
+				// later leader has been elected, the peer only passed on that leader's term.
 				if own := h.campaigns[how.Peer]; own.Term == how.PeerTerm && i == len(h.Leaders)-1 {
 					l.Deposing = own
 				}
@@ -184,7 +192,7 @@ func (h *History) LeaderOf(term raft.Term) int {
 	return -1
 }
 
-// EndedBy returns when a leadership ended, or a time if it lasted until then.
+// EndedBy returns when a leadership ended, but no later than at.
 func (l *Leadership) EndedBy(at raft.Micros) raft.Micros {
 	if l.Ended.Exists() {
 		return min(l.Ended.At, at)

@@ -13,7 +13,7 @@ import (
 const maxMistakes = 32
 
 // audit keeps track of which entries are committed in the paper's sense. An entry that a server marked too early may
-// still get there.
+// still become committed.
 func (h *History) audit(e *sim.Event) {
 	switch e.Kind {
 	case sim.RuleSet:
@@ -75,7 +75,8 @@ func (h *History) isCommitted(entry raft.Entry) bool {
 		}
 		rest := l.entries[entry.Index-l.base-1:]
 		own := slices.IndexFunc(rest, func(e raft.Entry) bool { return e.Term == leader.Term })
-		if own >= 0 && clusterfacts.Count(&h.confs[leader.Server], func(id raft.NodeID) bool { return h.stored(id, entry) && h.stored(id, rest[own]) }).Reached {
+		storesBoth := func(id raft.NodeID) bool { return h.stored(id, entry) && h.stored(id, rest[own]) }
+		if own >= 0 && clusterfacts.Count(&h.confs[leader.Server], storesBoth).Reached {
 			return true
 		}
 	}

@@ -60,7 +60,10 @@ func refusalOf(err error, wanted sim.Action) (code string, f answer.Facts) {
 	if refusal.Code != sim.CodeImpossible {
 		code = refusal.Code
 	}
-	f.Cause, f.Count, f.Key, f.Rule = refusal.Cause, refusal.Count, refusal.Field, wanted.Rule
+	f.Cause = refusal.Cause
+	f.Count = refusal.Count
+	f.Key = refusal.Field
+	f.Rule = wanted.Rule
 	if wanted.Client != 0 {
 		f.Client = wanted.Client.String()
 	}
@@ -108,26 +111,26 @@ func beforehand(v *view.View, wanted sim.Action) []sim.Action {
 		all = append(all, sim.Action{Do: sim.DoHealAll})
 	}
 	if wanted.From != raft.None && wanted.To != raft.None {
-		all = append(all, sim.Action{Do: sim.DoHeal, From: wanted.From, To: wanted.To}, sim.Action{Do: sim.DoCut, From: wanted.From, To: wanted.To})
+		all = append(all,
+			sim.Action{Do: sim.DoHeal, From: wanted.From, To: wanted.To},
+			sim.Action{Do: sim.DoCut, From: wanted.From, To: wanted.To})
 	}
-	on, off := true, false
-	all = append(all, sim.Action{Do: sim.DoManual, On: &off}, sim.Action{Do: sim.DoManual, On: &on})
+	all = append(all, sim.Action{Do: sim.DoManual, On: new(false)}, sim.Action{Do: sim.DoManual, On: new(true)})
 	if wanted.LeaderLease != nil {
-		all = append(all, sim.Action{Do: sim.DoConfigure, CheckQuorum: &on})
+		all = append(all, sim.Action{Do: sim.DoConfigure, CheckQuorum: new(true)})
 	}
 	if wanted.Rule != "" {
 		all = append(all, sim.Action{Do: sim.DoMend, Rule: wanted.Rule}, sim.Action{Do: sim.DoBreak, Rule: wanted.Rule})
 	}
-	none, one, rate, value, slow := 0, 1, 1.0, "1", raft.Micros(20_000)
 	switch wanted.Do {
 	case sim.DoHealAll:
 		all = append(all, sim.Action{Do: sim.DoCut, From: 1, To: 2})
 	case sim.DoWorkload:
-		all = append(all, sim.Action{Do: sim.DoWorkload, Clients: &one, Rate: &rate})
+		all = append(all, sim.Action{Do: sim.DoWorkload, Clients: new(1), Rate: new(1.0)})
 	case sim.DoWake:
-		all = append(all, sim.Action{Do: sim.DoWrite, Key: "x", Value: &value})
+		all = append(all, sim.Action{Do: sim.DoWrite, Key: "x", Value: new("1")})
 	case sim.DoNetwork:
-		all = append(all, sim.Action{Do: sim.DoNetwork, From: wanted.From, To: wanted.To, Latency: &slow})
+		all = append(all, sim.Action{Do: sim.DoNetwork, From: wanted.From, To: wanted.To, Latency: new(raft.Micros(20_000))})
 	}
-	return append(all, sim.Action{Do: sim.DoWorkload, Clients: &none})
+	return append(all, sim.Action{Do: sim.DoWorkload, Clients: new(0)})
 }

@@ -41,7 +41,8 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 		explainGone(v, &a, v.Server(q.Server), q.Index, q.Term)
 	case answer.Read, answer.Write:
 		o := v.History.Operations[q.Operation]
-		if exists = o != nil && o.IsRead() == (q.Question == answer.Read); exists {
+		exists = o != nil && o.IsRead() == (q.Question == answer.Read)
+		if exists {
 			explainOperation(v, &a, o)
 		}
 	case answer.Changes:
@@ -70,7 +71,8 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 		repair.MentionRebuild(v, &a)
 		wording.Summarize(v, &a, symptom)
 	}
-	switch v.Report(); {
+	v.Report()
+	switch {
 	case !exists:
 		return answer.Answer{}, ErrNoSubject
 	case v.Err != nil:

@@ -51,7 +51,8 @@ func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.In
 	switch {
 	case committed > 0 && (!s.Up || s.CommitIndex < committed):
 		// A follower that the majority depends on holds back the leader's commit index too, however much it lacks.
-		if next.Term != 0 && v.Works(leader) && leader.LastTerm() == leader.CurrentTerm && s != leader && s.LastIndex() < index {
+		leaderCanCommit := next.Term != 0 && v.Works(leader) && leader.LastTerm() == leader.CurrentTerm
+		if leaderCanCommit && s != leader && s.LastIndex() < index {
 			committed = index
 		}
 		a.Code = "behind"

@@ -19,7 +19,8 @@ func explainOperation(v *view.View, a *answer.Answer, o *history.Operation) {
 	switch {
 	case o.InLine():
 		place := slices.IndexFunc(v.State.Waiting, func(w sim.WaitingState) bool { return w.ID == o.ID })
-		a.Code, a.Count = "inLine", uint64(place+1)
+		a.Code = "inLine"
+		a.Count = uint64(place+1)
 		a.Cite("inLine", a.Facts, o.Began)
 		awaitReply(v, a, o)
 	case o.Outcome == "":
@@ -36,9 +37,12 @@ func explainOperation(v *view.View, a *answer.Answer, o *history.Operation) {
 		tellEntries(v, a, o)
 		explainAbandoned(v, a, o)
 	default:
-		a.Span, a.Index, a.Value = o.Returned-o.Invoked, o.Index, o.Result
+		a.Span = o.Returned - o.Invoked
+		a.Index = o.Index
+		a.Value = o.Result
 		f := a.Facts
-		if f.Reason = o.Outcome; o.IsRead() {
+		f.Reason = o.Outcome
+		if o.IsRead() {
 			f.Reason = "read"
 		}
 		a.Cite("answered", f, o.Began, o.Ended)
@@ -59,8 +63,10 @@ func tellEntries(v *view.View, a *answer.Answer, o *history.Operation) {
 	for i, p := range o.Placed {
 		applied := slices.ContainsFunc(o.Effects, func(e history.Effect) bool { return history.Same(v.Paxos, &e.Entry, &p.Entry) })
 		_, displaced := v.History.Displacing(p.Entry)
-		// A client that retries creates many entries. The first, the last and the decided ones tell the story.
-		if !history.IsCommand(&p.Entry) || !applied && (told >= answer.MaxTold || i > 0 && i < len(o.Placed)-1 && !displaced) {
+		// A client that retries creates many entries. Report only the first, the last and the decided ones.
+		isNotable := i == 0 || i == len(o.Placed)-1 || displaced
+		include := applied || isNotable && told < answer.MaxTold
+		if !history.IsCommand(&p.Entry) || !include {
 			continue
 		}
 		told++
@@ -78,7 +84,7 @@ func tellEntries(v *view.View, a *answer.Answer, o *history.Operation) {
 	}
 }
 
-// tellTrail adds what happened to the latest request, and puts the story after its headline in order.
+// tellTrail adds what happened to the latest request, and sorts all claims but the first by time.
 func tellTrail(a *answer.Answer, o *history.Operation) {
 	a.Claims = append(a.Claims, o.Trail...)
 	slices.SortStableFunc(a.Claims[1:], func(x, y answer.Claim) int { return answer.BySeq(x.Events[0], y.Events[0]) })
@@ -90,7 +96,10 @@ func lossOf(v *view.View, p history.Record) (history.Loss, bool) {
 
 func effectFacts(o *history.Operation, e history.Effect) answer.Facts {
 	f := e.Facts()
-	f.Client, f.Operation, f.Reason, f.Events = o.Client.String(), o.ID, e.Outcome, []answer.Citation{e.Event}
+	f.Client = o.Client.String()
+	f.Operation = o.ID
+	f.Reason = e.Outcome
+	f.Events = []answer.Citation{e.Event}
 	if e.Outcome == "" && o.Outcome == sim.OutcomeUnknown && e.Event.Seq > o.Ended.Seq {
 		f.Reason, f.Span = "late", e.Event.At-o.Returned
 	}
@@ -142,17 +151,25 @@ func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
 		describeNoLeader(v, a)
 	case holder == leader && !leader.Knows(e.Index):
 		describeNested(v, a, e, holder)
-		if a.Code = "unasked"; registering {
+		switch {
+		case registering:
 			a.Code = "opening"
-		} else if talk.Awaited && o.Asked == leader.ID {
+		case talk.Awaited && o.Asked == leader.ID:
 			a.Code = "committing"
+		default:
+			a.Code = "unasked"
 		}
 	case leader.Transfer != raft.None:
-		a.Code, a.Server, a.Peer, a.Term = "transferring", leader.ID, leader.Transfer, leader.CurrentTerm
-		a.Add(answer.Claim{Kind: answer.Present, Code: "transferring", Facts: answer.Facts{Server: leader.ID, Peer: leader.Transfer}, Obstacle: true})
+		a.Code = "transferring"
+		a.Server = leader.ID
+		a.Peer = leader.Transfer
+		a.Term = leader.CurrentTerm
+		describeTransfer(a, leader)
 	case !v.Works(leader):
 		describeStanding(v, a, leader)
-		if a.Code, a.Server, a.Term = "unproven", leader.ID, leader.CurrentTerm; v.Serves(leader) {
+		a.Code = "unproven"
+		a.Server, a.Term = leader.ID, leader.CurrentTerm
+		if v.Serves(leader) {
 			a.Code, a.Servers = "stuck", sayHung(v, a, leader).Servers
 		}
 	case holder != nil && holder.Leads() && holder.CurrentTerm < leader.CurrentTerm:
@@ -170,13 +187,19 @@ func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
 func describeNested(v *view.View, a *answer.Answer, e raft.Entry, holder *view.Server) {
 	own := a.Facts
 	describeEntry(v, a, e, holder)
-	a.Client, a.Operation, a.Key, a.Span, a.Reason = own.Client, own.Operation, own.Key, own.Span, a.Code
+	a.Client = own.Client
+	a.Operation = own.Operation
+	a.Key = own.Key
+	a.Span = own.Span
+	a.Reason = a.Code
 }
 
 func describePaxosWait(v *view.View, a *answer.Answer, o *history.Operation, e raft.Entry, holder *view.Server) {
 	switch leader := v.Leading(); {
 	case holder != nil && (v.History.WasCommitted(e) || holder.Knows(e.Index)):
-		a.Code, a.Index, a.Reason = "waiting", e.Index, "chosen"
+		a.Code = "waiting"
+		a.Index = e.Index
+		a.Reason = "chosen"
 	case holder != nil:
 		describeNested(v, a, e, holder)
 		a.Code = "waiting"
@@ -187,7 +210,8 @@ func describePaxosWait(v *view.View, a *answer.Answer, o *history.Operation, e r
 		}
 		describeNoLeader(v, a)
 	default:
-		if a.Code, a.Reason = "unplaced", "leads"; !v.Serves(leader) {
+		a.Code, a.Reason = "unplaced", "leads"
+		if !v.Serves(leader) {
 			a.Reason = "minority"
 		}
 		describeStanding(v, a, leader)
@@ -196,7 +220,11 @@ func describePaxosWait(v *view.View, a *answer.Answer, o *history.Operation, e r
 }
 
 func describeDeposed(v *view.View, a *answer.Answer, old, leader *view.Server) {
-	a.Code, a.Server, a.Term, a.Peer, a.PeerTerm = "deposed", old.ID, old.CurrentTerm, leader.ID, leader.CurrentTerm
+	a.Code = "deposed"
+	a.Server = old.ID
+	a.Term = old.CurrentTerm
+	a.Peer = leader.ID
+	a.PeerTerm = leader.CurrentTerm
 	a.Say(answer.Present, "deposed", answer.Facts{Server: a.Server, Term: a.Term, Peer: a.Peer, PeerTerm: a.PeerTerm})
 }
 
@@ -217,13 +245,18 @@ func describeExchange(v *view.View, a *answer.Answer, o *history.Operation, talk
 	}
 	if n := len(o.Placed); n > 0 && inNoLog && talk.Request == nil {
 		if l, ok := lossOf(v, o.Placed[n-1]); ok {
-			a.Code, a.Reason, a.Server, a.Index, a.LogTerm = "gone", l.How, l.Server, l.Entry.Index, l.Entry.Term
+			a.Code = "gone"
+			a.Reason = l.How
+			a.Server = l.Server
+			a.Index = l.Entry.Index
+			a.LogTerm = l.Entry.Term
 			return
 		}
 	}
 	switch {
 	case !asked.Runs() && talk.Reply == nil && !talk.Told:
-		if a.Code = "silent"; asked.Frozen {
+		a.Code = "silent"
+		if asked.Frozen {
 			a.Reason = "frozen"
 		}
 	case last.Reason == "lost":
@@ -233,19 +266,23 @@ func describeExchange(v *view.View, a *answer.Answer, o *history.Operation, talk
 	case last.Reason == "rejected":
 		a.Code = "sentAway"
 	default:
-		a.Code, a.Peer, a.PeerTerm = "asking", leader.ID, leader.CurrentTerm
+		a.Code = "asking"
+		a.Peer = leader.ID
+		a.PeerTerm = leader.CurrentTerm
 	}
 }
 
 // awaitReply explains when a pending operation gets its reply. If no repair comes in time, it advises a new attempt.
 func awaitReply(v *view.View, a *answer.Answer, o *history.Operation) {
-	if f := repair.Foresee(v, repair.ReplyGoal(v, o)); !repair.Explain(v, a, f) && !adviseRetry(v, a, o) && !afterAll(v, a, o) {
+	f := repair.Foresee(v, repair.ReplyGoal(v, o))
+	explained := repair.Explain(v, a, f) || adviseRetry(v, a, o) || afterAll(v, a, o)
+	if !explained {
 		repair.GiveUp(v, a, f)
 	}
 }
 
-// afterAll explains a write that gets no reply in time, and that must not be sent again: how it can still take
-// effect.
+// afterAll explains how a write can still take effect, when it gets no reply in time and must not be sent again.
+// It returns false if the write remains unexplained.
 func afterAll(v *view.View, a *answer.Answer, o *history.Operation) bool {
 	if o.IsRead() {
 		return false
@@ -259,7 +296,8 @@ func afterAll(v *view.View, a *answer.Answer, o *history.Operation) bool {
 // superseded reports whether a later write to the same key has taken effect, or still may.
 func superseded(v *view.View, o *history.Operation) bool {
 	for _, other := range v.History.Operations {
-		if other.ID > o.ID && !other.IsRead() && other.Key == o.Key && (other.TookEffect() || len(other.Effects) == 0) {
+		isLaterWrite := other.ID > o.ID && !other.IsRead() && other.Key == o.Key
+		if isLaterWrite && (other.TookEffect() || len(other.Effects) == 0) {
 			return true
 		}
 	}
@@ -281,7 +319,9 @@ func adviseRetry(v *view.View, a *answer.Answer, o *history.Operation, first ...
 	case o.IsRead():
 		code = "readAgain"
 	case len(o.Effects) > 0 && o.Effects[0].Outcome == kv.Mismatch.String():
-		code, command.Value, command.Expect = "compareAgain", &o.Value, &o.Effects[0].Result
+		code = "compareAgain"
+		command.Value = &o.Value
+		command.Expect = &o.Effects[0].Result
 	case o.Op == kv.CAS.String():
 		command.Value, command.Expect = &o.Value, &o.Expect
 	case o.Op == kv.Put.String():
@@ -299,14 +339,19 @@ func advice(code string, f answer.Facts, command sim.Action) answer.Claim {
 
 // explainAbandoned explains an operation that its client gave up on. A write may still take effect.
 func explainAbandoned(v *view.View, a *answer.Answer, o *history.Operation) {
-	a.Code, a.Reason, a.Peer = "gaveUp", o.Reason, o.Previous
+	a.Code = "gaveUp"
+	a.Reason = o.Reason
+	a.Peer = o.Previous
 	if len(o.Effects) > 0 {
 		e, code := o.Effects[0], "tookEffect"
 		if e.Outcome != "" {
 			code = "noEffect"
 			adviseRetry(v, a, o)
 		}
-		a.Code, a.Index, a.Reason, a.Peer = v.Pick(code, "gaveUp"), e.Entry.Index, "", raft.None
+		a.Code = v.Pick(code, "gaveUp")
+		a.Index = e.Entry.Index
+		a.Reason = ""
+		a.Peer = raft.None
 		return
 	}
 	tellTrail(a, o)

@@ -13,7 +13,8 @@ import (
 // explainTimeout explains why a server doesn't start an election.
 func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 	a.Facts = answer.Facts{Server: s.ID, Term: s.CurrentTerm, Rate: s.Shown.Rate}
-	a.Code, a.Rule = "waits", v.Pick(raft.RuleElectionTimeout.String(), paxos.RuleOneProposer.String())
+	a.Code = "waits"
+	a.Rule = v.Pick(raft.RuleElectionTimeout.String(), paxos.RuleOneProposer.String())
 	if s.Leads() && s.Runs() {
 		a.Others = v.Where(func(other *view.Server) bool {
 			return other != s && other.Runs() && clusterfacts.Open(v.Cluster, s.ID, other.ID)
@@ -61,18 +62,21 @@ func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 		a.Say(answer.Present, "timerSet", v.Due(answer.Facts{Server: s.ID}, timer.Deadline))
 	}
 	f := repair.Foresee(v, repair.Aim(answer.GoalCampaign, answer.Facts{Server: s.ID}))
-	if repair.Predict(v, a, f); f.Status == repair.Reached {
+	repair.Predict(v, a, f)
+	if f.Status == repair.Reached {
 		repair.Await(v, a, f)
 		return
 	}
 	if f.Wins > 0 && s.Runs() {
 		a.Add(answer.Claim{Kind: answer.Future, Code: "sooner", Facts: *f.Winner, Obstacle: true})
 	}
-	switch {
-	case repair.Advise(v, a, f.Target, advice("timer", answer.Facts{Server: s.ID, Reason: "forced"}, sim.Action{Do: sim.DoTimeout, Server: s.ID})):
-	case s.Runs():
+	forceTimeout := advice("timer", answer.Facts{Server: s.ID, Reason: "forced"}, sim.Action{Do: sim.DoTimeout, Server: s.ID})
+	if repair.Advise(v, a, f.Target, forceTimeout) {
+		return
+	}
+	if s.Runs() {
 		repair.AdmitUnknown(v, a, &f.Target.Goal, f.CutShort)
-	default: // A frozen leader has to resume before it can find out whether it's still the leader.
+	} else { // A frozen leader has to resume before it can find out whether it's still the leader.
 		repair.Advise(v, a, repair.Aim(answer.GoalVoter, answer.Facts{Server: s.ID}))
 	}
 }

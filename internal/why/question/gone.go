@@ -19,11 +19,13 @@ func explainGone(v *view.View, a *answer.Answer, s *view.Server, index raft.Inde
 	})
 	s.ReadFormerDisk()
 	own, there := s.Entry(index)
+	anyTermMatches := !found && (term == 0 || v.Paxos)
+	inSnapshot := index > 0 && index <= s.Base()
 	switch {
-	case there && (own.Term == term || !found && (term == 0 || v.Paxos)):
+	case there && (own.Term == term || anyTermMatches):
 		a.Code, a.LogTerm = "there", own.Term
 		a.Say(answer.Present, "holds", answer.About(s.ID, own))
-	case index > 0 && index <= s.Base() && (!found || s.Term(index) == term && term != 0):
+	case inSnapshot && (!found || s.Term(index) == term && term != 0):
 		a.Code, a.PeerIndex = "compacted", s.Base()
 		a.Say(answer.Present, "compacted", answer.Facts{Server: s.ID, Index: index, PeerIndex: s.Base()})
 	case lostInSnapshot(v, a, s, lost.Event):
@@ -31,7 +33,12 @@ func explainGone(v *view.View, a *answer.Answer, s *view.Server, index raft.Inde
 		a.Code = "never"
 		a.Say(answer.Past, "neverRemoved", a.Facts)
 	default:
-		a.Code, a.LogTerm, a.Event, a.At, a.Peer, a.PeerTerm = lost.How, lost.Entry.Term, lost.Event.Seq, lost.Event.At, lost.Peer, lost.PeerTerm
+		a.Code = lost.How
+		a.LogTerm = lost.Entry.Term
+		a.Event = lost.Event.Seq
+		a.At = lost.Event.At
+		a.Peer = lost.Peer
+		a.PeerTerm = lost.PeerTerm
 		if rule, ok := lossRules[lost.How]; ok && !v.Paxos {
 			a.Rule = rule.String()
 		}
@@ -43,11 +50,17 @@ func explainGone(v *view.View, a *answer.Answer, s *view.Server, index raft.Inde
 // lostInSnapshot explains an entry that was compacted, and then lost with the snapshot after a given event.
 func lostInSnapshot(v *view.View, a *answer.Answer, s *view.Server, after answer.Citation) bool {
 	index := a.Index
+	if index == 0 || after.Exists() && a.LogTerm != 0 {
+		return false
+	}
 	for _, l := range slices.Backward(v.History.SnapshotLosses) {
-		if l.Server != s.ID || l.Entry.Index < index || index == 0 || l.Event.Seq <= after.Seq || after.Exists() && a.LogTerm != 0 {
+		if l.Server != s.ID || l.Entry.Index < index || l.Event.Seq <= after.Seq {
 			continue
 		}
-		a.Code, a.Reason, a.Event, a.At = l.How, "committed", l.Event.Seq, l.Event.At
+		a.Code = l.How
+		a.Reason = "committed"
+		a.Event = l.Event.Seq
+		a.At = l.Event.At
 		a.Cite("snapshotLost", answer.Facts{Server: s.ID, Index: index, Reason: l.How, At: l.Event.At}, l.Event)
 		if len(v.Where(func(other *view.Server) bool { return other.LastIndex() >= index })) == 0 {
 			if !mayReturn(v, raft.Entry{Index: index}) {
@@ -61,7 +74,11 @@ func lostInSnapshot(v *view.View, a *answer.Answer, s *view.Server, after answer
 	return false
 }
 
-var lossRules = map[string]raft.Rule{"truncated": raft.RuleReplaceConflict, "installed": raft.RuleSnapshotReplacesLog, "crashed": raft.RuleDurableLog}
+var lossRules = map[string]raft.Rule{
+	"truncated": raft.RuleReplaceConflict,
+	"installed": raft.RuleSnapshotReplacesLog,
+	"crashed":   raft.RuleDurableLog,
+}
 
 // explainRecovery explains how a lost entry comes back: from another server, or as a new command.
 func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entry) {
@@ -75,6 +92,7 @@ func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entr
 	if o != nil {
 		elsewhere = slices.IndexFunc(o.Effects, func(other history.Effect) bool { return !history.Same(v.Paxos, &other.Entry, &e) })
 	}
+	isRetried := elsewhere >= 0 || o != nil && o.Outcome == "" // a waiting client will retry
 	switch {
 	case v.Holds(s, e):
 		a.Say(answer.Present, "holds", answer.About(s.ID, e))
@@ -82,7 +100,7 @@ func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entr
 		a.Say(answer.Present, "compacted", answer.Facts{Server: s.ID, Index: e.Index, PeerIndex: s.Base()})
 	case committed && !displaced && survives:
 		restore(v, a, s, e)
-	case committed && elsewhere < 0 && (o == nil || o.Outcome != "") && (displaced || !mayReturn(v, e)): // a waiting client would retry
+	case committed && !isRetried && (displaced || !mayReturn(v, e)):
 		lost := answer.About(raft.None, e)
 		if displaced {
 			lost.Reason = "displaced"
@@ -101,7 +119,8 @@ func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entr
 // restore explains how a server gets a committed entry back from those that still have it.
 func restore(v *view.View, a *answer.Answer, s *view.Server, e raft.Entry) {
 	copies := answer.About(raft.None, e)
-	if copies.Servers = v.Where(func(s *view.Server) bool { return v.Holds(s, e) }); len(copies.Servers) > 0 {
+	copies.Servers = v.Where(func(s *view.Server) bool { return v.Holds(s, e) })
+	if len(copies.Servers) > 0 {
 		a.Say(answer.Present, "copies", copies)
 	}
 	catchUp(v, a, repair.RestoreGoal(s, e))
@@ -110,9 +129,12 @@ func restore(v *view.View, a *answer.Answer, s *view.Server, e raft.Entry) {
 // mayReturn reports whether an entry that is in no server's log may still be in a message, or on a disk from before a
 // forced recovery.
 func mayReturn(v *view.View, e raft.Entry) bool {
-	return len(v.Where(func(s *view.Server) bool { return s.Shown.Former > 0 || s.Frozen })) > 0 ||
-		slices.ContainsFunc(v.Cluster.InFlight(), func(m *sim.Message) bool {
-			return m.Dies == "" && (m.Paxos != nil && len(m.Paxos.Entries) > 0 || m.Raft.Kind == raft.InstallSnapshot ||
-				slices.ContainsFunc(m.Raft.Entries, func(sent raft.Entry) bool { return sent.Index == e.Index }))
-		})
+	if len(v.Where(func(s *view.Server) bool { return s.Shown.Former > 0 || s.Frozen })) > 0 {
+		return true
+	}
+	return slices.ContainsFunc(v.Cluster.InFlight(), func(m *sim.Message) bool {
+		hasPaxosValues := m.Paxos != nil && len(m.Paxos.Entries) > 0
+		hasIndex := slices.ContainsFunc(m.Raft.Entries, func(sent raft.Entry) bool { return sent.Index == e.Index })
+		return m.Dies == "" && (hasPaxosValues || hasIndex || m.Raft.Kind == raft.InstallSnapshot)
+	})
 }

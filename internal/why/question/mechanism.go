@@ -30,7 +30,9 @@ func tellDecision(v *view.View, a *answer.Answer, e raft.Entry, o *history.Opera
 	if !v.Cluster.IsSound() && slices.ContainsFunc(claim.Servers, lacksIt) { // it may have acknowledged an entry that it never stored
 		return
 	}
-	claim.Index, claim.LogTerm, claim.Data = e.Index, c.Entry.Term, e.Data
+	claim.Index = e.Index
+	claim.LogTerm = c.Entry.Term
+	claim.Data = e.Data
 	switch {
 	case !v.Paxos && claim.Term != e.Term:
 		claim.Reason, claim.Rule = "inherited", raft.RuleCommitOwnTerm.String()
@@ -51,7 +53,8 @@ func tellAdoption(v *view.View, a *answer.Answer, e raft.Entry) {
 		return
 	}
 	f := adoption.Facts()
-	if f.PeerTerm, f.Rule = adoption.Ballot, paxos.RuleAdoptHighest.String(); adoption.From != f.Server {
+	f.PeerTerm, f.Rule = adoption.Ballot, paxos.RuleAdoptHighest.String()
+	if adoption.From != f.Server {
 		f.Peer = adoption.From
 	}
 	a.Cite("adopted", f, adoption.Event)
@@ -66,7 +69,8 @@ func tellSuccess(v *view.View, a *answer.Answer, o *history.Operation) {
 		a.Cite("local", f, o.Ended)
 	case o.Proof != nil:
 		claim := o.Proof.Claim()
-		if claim.Operation = o.ID; o.Asked != claim.Server {
+		claim.Operation = o.ID
+		if o.Asked != claim.Server {
 			claim.Peer = o.Asked
 		}
 		a.Add(claim)
@@ -77,25 +81,31 @@ func tellSuccess(v *view.View, a *answer.Answer, o *history.Operation) {
 		r := o.Skipped[0]
 		f := r.Facts()
 		f.Count = uint64(len(o.Skipped))
-		f.Client, f.Operation, f.PeerIndex, f.Rule = o.Client.String(), o.ID, o.Effects[0].Entry.Index, raft.RuleExactlyOnce.String()
+		f.Client = o.Client.String()
+		f.Operation = o.ID
+		f.PeerIndex = o.Effects[0].Entry.Index
+		f.Rule = raft.RuleExactlyOnce.String()
 		a.Cite("skipped", f, r.Event)
 	}
 }
 
 // describeBallots says so if a majority has a Multi-Paxos value, but not from one ballot.
 func describeBallots(v *view.View, a *answer.Answer, e raft.Entry, conf *raft.Conf, holders []raft.NodeID) {
-	if !v.Paxos || v.History.CommitOf(e) != nil || !clusterfacts.Count(conf, func(id raft.NodeID) bool { return slices.Contains(holders, id) }).Reached {
+	isHolder := func(id raft.NodeID) bool { return slices.Contains(holders, id) }
+	if !v.Paxos || v.History.CommitOf(e) != nil || !clusterfacts.Count(conf, isHolder).Reached {
 		return
 	}
 	ballot := func(id raft.NodeID) raft.Term { return v.Server(id).Term(e.Index) }
 	for _, id := range holders {
-		if clusterfacts.Count(conf, func(other raft.NodeID) bool { return slices.Contains(holders, other) && ballot(other) == ballot(id) }).Reached {
+		sameBallot := func(other raft.NodeID) bool { return isHolder(other) && ballot(other) == ballot(id) }
+		if clusterfacts.Count(conf, sameBallot).Reached {
 			return
 		}
 	}
 	byBallot := func(a, b raft.NodeID) int { return cmp.Compare(ballot(a), ballot(b)) }
 	f := answer.About(slices.MinFunc(holders, byBallot), e)
-	f.Peer, f.Rule = slices.MaxFunc(holders, byBallot), paxos.RuleMajorityAccepts.String()
+	f.Peer = slices.MaxFunc(holders, byBallot)
+	f.Rule = paxos.RuleMajorityAccepts.String()
 	f.Term, f.PeerTerm = ballot(f.Server), ballot(f.Peer)
 	a.Say(answer.Present, "splitBallots", f)
 }
@@ -103,7 +113,10 @@ func describeBallots(v *view.View, a *answer.Answer, e raft.Entry, conf *raft.Co
 // tellFailedTransfer says so if the leader has recently given up a transfer, and no other leader has followed.
 func tellFailedTransfer(v *view.View, a *answer.Answer) {
 	if t := v.History.Transfer; t.Started.Exists() && t.Aborted.Exists() && t.Aborted.At >= v.Now-v.Window() {
-		f := answer.Facts{Server: t.Aborted.Server, Peer: t.To, Reason: t.Obstacle, At: t.Aborted.At, Span: t.Aborted.At - t.Started.At, Rule: raft.RuleTransferAborts.String()}
+		f := answer.Facts{
+			Server: t.Aborted.Server, Peer: t.To, Reason: t.Obstacle,
+			At: t.Aborted.At, Span: t.Aborted.At - t.Started.At, Rule: raft.RuleTransferAborts.String(),
+		}
 		a.Cite("transferFailed", f, t.Started, t.Aborted)
 	}
 }

@@ -15,7 +15,9 @@ import (
 // describeRead says where a pending Raft read stands. leader is nil unless one is running.
 func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim.Conversation, leader *view.Server) {
 	asked := v.Server(o.Asked)
-	a.Code, a.Reason, a.Peer = "asking", o.Reason, o.Previous
+	a.Code = "asking"
+	a.Reason = o.Reason
+	a.Peer = o.Previous
 	describeNotRunning(v, a, asked)
 	if o.Level == sim.LevelStale {
 		return
@@ -24,7 +26,9 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 	confirmed := slices.IndexFunc(o.Trail, func(c answer.Claim) bool { return c.Code == "confirmed" })
 	switch {
 	case held && confirmed >= 0 && asked.CommitIndex < o.Trail[confirmed].Index:
-		a.Code, a.Index, a.Rule = "applying", o.Trail[confirmed].Index, raft.RuleReadApplied.String()
+		a.Code = "applying"
+		a.Index = o.Trail[confirmed].Index
+		a.Rule = raft.RuleReadApplied.String()
 		a.Say(answer.Present, "position", answer.Facts{Server: asked.ID, Index: asked.LastIndex(), PeerIndex: asked.CommitIndex})
 		v.Quote(a, raft.RuleReadApplied)
 	case leader == nil:
@@ -38,15 +42,22 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 		a.Code = "forwarded"
 	case !held && v.Serves(leader):
 	case !v.Serves(leader):
-		a.Code, a.Server, a.Term, a.Rule = "unproven", leader.ID, leader.CurrentTerm, raft.RuleReadConfirmed.String()
+		a.Code = "unproven"
+		a.Server = leader.ID
+		a.Term = leader.CurrentTerm
+		a.Rule = raft.RuleReadConfirmed.String()
 		describeStanding(v, a, leader)
 		v.Quote(a, raft.RuleReadConfirmed)
 	case asked.Term(asked.CommitIndex) != asked.CurrentTerm:
-		a.Code, a.Term, a.Rule = "early", asked.CurrentTerm, raft.RuleReadOwnTermFirst.String()
+		a.Code = "early"
+		a.Term = asked.CurrentTerm
+		a.Rule = raft.RuleReadOwnTermFirst.String()
 		a.Say(answer.Present, "early", answer.Facts{Server: asked.ID, Term: asked.CurrentTerm})
 		v.Quote(a, raft.RuleReadOwnTermFirst)
 	default:
-		a.Code, a.Term, a.Rule = "round", asked.CurrentTerm, raft.RuleReadRoundAfter.String()
+		a.Code = "round"
+		a.Term = asked.CurrentTerm
+		a.Rule = raft.RuleReadRoundAfter.String()
 		if reason := noLease(v, asked); o.Level == sim.LevelLease && reason != "" {
 			a.Code, a.Reason = "lease", reason
 			a.Say(answer.Present, "noLease", answer.Facts{Server: asked.ID, Reason: reason})

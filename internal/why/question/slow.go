@@ -24,24 +24,27 @@ func explainSlow(v *view.View, a *answer.Answer, q *answer.Query) (s *cause.Symp
 	case q.Server != raft.None:
 		explainBehind(v, a, v.Server(q.Server), 0)
 		since := v.Now
-		if s = cause.LagSymptom(v, a, v.Server(q.Server), a.Code != "current" && a.Code != "leaderless"); s != nil {
+		s = cause.LagSymptom(v, a, v.Server(q.Server), a.Code != "current" && a.Code != "leaderless")
+		if s != nil {
 			since = s.Since
 		}
 		a.Path = cause.Trace(v, critical.Subject{Server: q.Server}, since)
-	case i >= 0 && (q.Term != 0 || clusterfacts.WorkingLeader(v.Cluster) != raft.None): // otherwise the latest election is the one that is still needed
+	case i >= 0 && (q.Term != 0 || clusterfacts.WorkingLeader(v.Cluster) != raft.None):
 		l, since := &v.History.Leaders[i], raft.Micros(0)
 		if i > 0 {
 			since = min(l.Campaign.Fired.At, v.History.Leaders[i-1].EndedBy(l.Elected.At))
 		}
-		a.Code, a.Facts = "elected", answer.Facts{Server: l.Server, Term: l.Term, At: l.Elected.At}
+		a.Code = "elected"
+		a.Facts = answer.Facts{Server: l.Server, Term: l.Term, At: l.Elected.At}
 		tellCampaign(a, l.Campaign)
 		a.Cite("elected", a.Facts, l.Elected)
-		if a.Path = cause.Trace(v, critical.Subject{Election: true, Term: l.Term}, since); a.Path != nil {
+		a.Path = cause.Trace(v, critical.Subject{Election: true, Term: l.Term}, since)
+		if a.Path != nil {
 			s = cause.ElectionSymptom(v, i, a.Path)
 		}
 	case q.Term != 0:
 		return nil, false
-	default:
+	default: // no leader works, so the question is about the election that is still needed
 		explainLeader(v, a)
 		a.Code = "leaderless"
 		s = cause.LeaderSymptom(v, a)

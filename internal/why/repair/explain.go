@@ -5,12 +5,14 @@ import (
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // Explain says what happens to a goal if nothing changes and, unless the goal is reached promptly, what prevents it.
 // It returns false if the goal isn't reached and no cause was found.
 func Explain(v *view.View, a *answer.Answer, f Forecast) bool {
-	if Predict(v, a, f); f.Status == Reached {
+	Predict(v, a, f)
+	if f.Status == Reached {
 		f.Target.unaided = f.took
 	}
 	if !f.Prompt() && Advise(v, a, f.Target) {
@@ -25,7 +27,7 @@ func Explain(v *view.View, a *answer.Answer, f Forecast) bool {
 	return f.Status == Reached
 }
 
-// Resolve is explain for a goal that has no fallback.
+// Resolve is like Explain, but admits it in the answer if no cause was found.
 func Resolve(v *view.View, a *answer.Answer, f Forecast) {
 	if !Explain(v, a, f) {
 		GiveUp(v, a, f)
@@ -99,14 +101,22 @@ func Await(v *view.View, a *answer.Answer, f Forecast) {
 		if claim.Reason == "writing" {
 			sayBacklog(v, a, claim.Server)
 		}
-		sooner := f.took - max(shortestSaving, (f.took-f.Target.Span)/shortcutShare)
-		if offered || claim.Take == 0 || sooner < 0 || Run(v, Trial{Target: f.Target, Commands: answer.CommandsOf(claim.Remedies), Limit: sooner}).Status != Reached ||
-			Harm(v, answer.CommandsOf(claim.Remedies), 0) != "" {
+		if offered || claim.Take == 0 || !isShortcut(v, f, answer.CommandsOf(claim.Remedies)) {
 			claim.Take, claim.Remedies = 0, nil
 		}
 		offered = offered || claim.Take > 0
 		a.Add(claim)
 	}
+}
+
+// isShortcut reports whether commands reach a forecast's goal noticeably sooner, without doing harm.
+func isShortcut(v *view.View, f Forecast, commands []sim.Action) bool {
+	sooner := f.took - max(shortestSaving, (f.took-f.Target.Span)/shortcutShare)
+	if sooner < 0 {
+		return false
+	}
+	outcome := Run(v, Trial{Target: f.Target, Commands: commands, Limit: sooner})
+	return outcome.Status == Reached && Harm(v, commands, 0) == ""
 }
 
 // sayBacklog says so if a disk is fast again, but is still busy with writes from when it was slow.

@@ -24,7 +24,7 @@ type notes struct {
 	installs  [sim.MaxServers + 1]uint64
 	Wins      int
 	lost      uint64
-	StepDown  *answer.Facts // the first one of the current leader
+	StepDown  *answer.Facts // the first time that the current leader stepped down
 	Winner    *answer.Facts // of the first election that was won
 	leader    raft.NodeID
 
@@ -42,7 +42,7 @@ type notes struct {
 	fired [sim.MaxServers + 1]bool                     // the election timers that have run out
 }
 
-// laterStep stands for a step that others of its kind come before. A reader would take it for the next one.
+// laterStep marks a step that isn't the next one of its kind. Answers omit it, because a reader would assume that it is.
 var laterStep = new(answer.Claim)
 
 // Foresee runs a copy of the cluster without intervening.
@@ -94,11 +94,13 @@ func (n *notes) observe(e *sim.Event, decisive bool) {
 	case sim.Retried:
 		if e.Reason == "timeout" || e.Reason == "noLeader" {
 			client := e.Operation.Client
-			n.current = n.step(e, "patience", answer.Facts{Client: client.String(), Server: e.To}, sim.Action{Do: sim.DoWake, Client: client})
+			f := answer.Facts{Client: client.String(), Server: e.To}
+			n.current = n.step(e, "patience", f, sim.Action{Do: sim.DoWake, Client: client})
 		}
 	case sim.Persisted:
 		// A write that is already pending isn't waiting for whatever is appended after it.
-		if n.current = n.writes[e.Server]; n.current == nil || e.At <= n.v.Cluster.DiskBusyUntil(e.Server) {
+		n.current = n.writes[e.Server]
+		if n.current == nil || e.At <= n.v.Cluster.DiskBusyUntil(e.Server) {
 			n.current = n.step(e, "underway", answer.Facts{Server: e.Server, Reason: "writing"})
 		}
 	case sim.TermChanged:
@@ -134,17 +136,24 @@ func (n *notes) observeDelivered(e *sim.Event) {
 	m := e.Message
 	root, sentOnCopy := n.messages[m.ID]
 	delete(n.messages, m.ID)
-	if n.current = root; sentOnCopy {
+	n.current = root
+	if sentOnCopy {
 		return
 	}
 	f := answer.Facts{Message: m.ID, Type: m.Type.String()}
 	switch m.Type {
 	case sim.ClientRequest:
-		f.Reason, f.Client, f.Server = "request", m.From.String(), raft.NodeID(m.To)
+		f.Reason = "request"
+		f.Client = m.From.String()
+		f.Server = raft.NodeID(m.To)
 	case sim.ClientReply:
-		f.Reason, f.Client, f.Server = "reply", m.To.String(), raft.NodeID(m.From)
+		f.Reason = "reply"
+		f.Client = m.To.String()
+		f.Server = raft.NodeID(m.From)
 	default:
-		f.Reason, f.Server, f.Peer = "sending", raft.NodeID(m.To), raft.NodeID(m.From)
+		f.Reason = "sending"
+		f.Server = raft.NodeID(m.To)
+		f.Peer = raft.NodeID(m.From)
 	}
 	n.current = n.step(e, "underway", f, sim.Action{Do: sim.DoDeliver, Message: m.ID})
 }
@@ -153,7 +162,8 @@ func (n *notes) observeRole(e *sim.Event) {
 	switch f := e.Fact; {
 	case clusterfacts.WinsElection(e):
 		n.elected[e.Server] = n.current
-		if n.Wins++; n.Wins == 1 {
+		n.Wins++
+		if n.Wins == 1 {
 			winner := n.v.Due(answer.Facts{Server: e.Server, Term: f.Term}, e.At)
 			n.first, n.Winner = n.current, &winner
 		}
@@ -167,13 +177,17 @@ func (n *notes) observeRole(e *sim.Event) {
 
 // step returns the claim that an event happens, with the command that would trigger it right away.
 func (n *notes) step(e *sim.Event, code string, f answer.Facts, shortcut ...sim.Action) *answer.Claim {
-	return &answer.Claim{Kind: answer.Future, Code: code, Facts: n.v.Due(f, e.At), Obstacle: true, Take: len(shortcut), Remedies: answer.Remedies(shortcut)}
+	return &answer.Claim{
+		Kind: answer.Future, Code: code, Facts: n.v.Due(f, e.At),
+		Obstacle: true, Take: len(shortcut), Remedies: answer.Remedies(shortcut),
+	}
 }
 
 // Elections returns how many elections were started, and the server that started the most.
 func (n *notes) Elections() (total uint64, busiest raft.NodeID) {
 	for id, count := range n.campaigns {
-		if total += count; count > n.campaigns[busiest] {
+		total += count
+		if count > n.campaigns[busiest] {
 			busiest = raft.NodeID(id)
 		}
 	}

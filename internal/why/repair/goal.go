@@ -13,11 +13,11 @@ import (
 type Target struct {
 	answer.Goal
 
-	Writer  sim.Party // with serial, it identifies the write that the goal is about
+	Writer  sim.Party // with Serial, it identifies the write that the goal is about
 	Serial  uint64
 	givesUp raft.Micros // when the client stops waiting, or 0
 	unaided raft.Micros // how long it takes without advice, or 0 if it may never be reached
-	Routine bool        // a healthy cluster is in the way too, so faults are only blamed if no command helps
+	Routine bool        // a healthy cluster blocks this goal too, so faults are only blamed if no command helps
 }
 
 // Aim returns the target for a goal.
@@ -63,7 +63,8 @@ func EffectGoal(o *history.Operation) *Target {
 func KeepUpGoal(v *view.View, s *view.Server, index raft.Index) *Target {
 	g := GoalOf(answer.GoalCatchUp, s, index)
 	if v.State.Workload != nil {
-		g.Reason, g.Longest = "moving", v.Config.Heartbeat+history.UsualCommit+faults.RoundTrip(v.Config.Network)
+		g.Reason = "moving"
+		g.Longest = v.Config.Heartbeat+history.UsualCommit+faults.RoundTrip(v.Config.Network)
 		for i := range v.Servers {
 			g.Index = max(g.Index, v.Servers[i].CommitIndex)
 		}

@@ -11,10 +11,10 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// untested is the harm of commands whose safety there was no work left to test.
+// untested is what Harm returns if the work ran out before it could test the commands.
 const untested = "untested"
 
-// Harm returns a safety property that commands would violate although the cluster keeps it if it's left alone, or "".
+// Harm returns a safety property that is violated with the commands but not without them, or "".
 // delay is as in a Trial. The cluster's own checkers decide, so a cluster without any is only watched for servers
 // that apply different entries.
 func Harm(v *view.View, commands []sim.Action, delay raft.Micros) string {
@@ -40,9 +40,11 @@ func violations(v *view.View, commands []sim.Action, delay raft.Micros) (violate
 	if v.Exhausted() || !v.Spend(checkedCost*v.CopyCost(v.Cluster)) {
 		return nil
 	}
-	events, split := 0, splitWatch{v: v, forced: v.History.Forced.Exists(), applied: map[raft.Index]raft.Entry{}}
+	events := 0
+	split := splitWatch{v: v, forced: v.History.Forced.Exists(), applied: map[raft.Index]raft.Entry{}}
 	c := v.Cluster.Clone(func(e *sim.Event) {
-		if events += checkedCost * v.EventCost(e); e.Kind == sim.ViolationFound {
+		events += checkedCost * v.EventCost(e)
+		if e.Kind == sim.ViolationFound {
 			violated = append(violated, e.Violation.Property)
 		} else if split.observe(e) {
 			violated = append(violated, string(check.StateMachineSafety))
@@ -61,11 +63,13 @@ func violations(v *view.View, commands []sim.Action, delay raft.Micros) (violate
 		return true
 	}
 	for i, command := range commands {
-		if command.At = commandTime(v, delay, i); !runUntil(command.At) || c.Do(command) != nil {
+		command.At = commandTime(v, delay, i)
+		if !runUntil(command.At) || c.Do(command) != nil {
 			return violated
 		}
 	}
-	if runUntil(v.Now + delay + v.Horizon(0)); !split.forced && leaderLacksCommit(v, c) {
+	runUntil(v.Now + delay + v.Horizon(0))
+	if !split.forced && leaderLacksCommit(v, c) {
 		violated = append(violated, string(check.LeaderCompleteness))
 	}
 	return violated
@@ -111,7 +115,8 @@ type splitWatch struct {
 
 // observe returns true for the first such event.
 func (w *splitWatch) observe(e *sim.Event) bool {
-	if w.forced = w.forced || e.Kind == sim.Forced; w.forced || w.found || e.Kind != sim.Applied {
+	w.forced = w.forced || e.Kind == sim.Forced
+	if w.forced || w.found || e.Kind != sim.Applied {
 		return false
 	}
 	earlier, ok := w.applied[e.Entry.Index]

@@ -32,7 +32,8 @@ func OfferMove(v *view.View, a *answer.Answer) {
 	}
 	f := answer.Facts{Server: leader.ID, Peer: to, In: v.LeaderSpan()}
 	for variant := range placementRuns {
-		before, after := commitTime(v, nil, leader.ID, variant), commitTime(v, move, to, variant)
+		before := commitTime(v, nil, leader.ID, variant)
+		after := commitTime(v, move, to, variant)
 		// If a commit still takes seconds, clients time out and move on, so they gain nothing.
 		if before == raft.Never || after > view.Second || after > before*worthwhilePercent/100 {
 			return
@@ -67,10 +68,13 @@ func bestPlace(v *view.View, leader *view.Server) (best raft.NodeID) {
 func commitTime(v *view.View, commands []sim.Action, leader raft.NodeID, variant int) raft.Micros {
 	var appended raft.Micros
 	var index raft.Index
-	took, events, sent := raft.Never, 0, false
+	took := raft.Never
+	events := 0
+	sent := false
 	v.Spend(v.CopyCost(v.Cluster))
 	c := v.Copy.Of(v.Cluster, func(e *sim.Event) {
-		switch events += v.EventCost(e); {
+		events += v.EventCost(e)
+		switch {
 		case !sent || e.Server != leader:
 		case e.Kind == sim.RoleChanged:
 			sent = false

@@ -14,9 +14,11 @@ import (
 // MentionRebuild says what to do if a leader needs a lost majority to come back, and it never does. A forced recovery can
 // destroy data, so the claim has no remedy that a click or a script could follow by accident.
 func MentionRebuild(v *view.View, a *answer.Answer) {
-	if v.Paxos || !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool {
-		return (c.Kind == answer.Unknown || c.Kind == answer.Cause && (c.Code == "down" || c.Code == "frozen")) && c.Goal.Code == answer.GoalLeader
-	}) {
+	blocksElection := func(c answer.Claim) bool {
+		isOutage := c.Kind == answer.Cause && (c.Code == "down" || c.Code == "frozen")
+		return (c.Kind == answer.Unknown || isOutage) && c.Goal.Code == answer.GoalLeader
+	}
+	if v.Paxos || !slices.ContainsFunc(a.Claims, blocksElection) {
 		return
 	}
 	var best *view.Server
@@ -32,7 +34,8 @@ func MentionRebuild(v *view.View, a *answer.Answer) {
 	if best == nil {
 		return
 	}
-	f, force := answer.Facts{Server: best.ID}, sim.Action{Do: sim.DoForce, Server: best.ID}
+	f := answer.Facts{Server: best.ID}
+	force := sim.Action{Do: sim.DoForce, Server: best.ID}
 	if refusal, ok := errors.AsType[*sim.Refusal](v.Attempt(v.Cluster, force)); ok {
 		f.Count, force.Lose = refusal.Count, true
 	}

@@ -26,7 +26,7 @@ type search struct {
 }
 
 // standard is what a set of repairs has to pass: one run for each delay, each with different random timings of the
-// network, so that luck isn't taken for a cure. The first run is the one that the real cluster would take.
+// network, so that luck isn't mistaken for a fix. The first run is the one that the real cluster would take.
 type standard struct {
 	limit  raft.Micros
 	delays []raft.Micros
@@ -35,7 +35,8 @@ type standard struct {
 // standards returns the standards for a goal, strictest first. The best advice still works after the reader has
 // taken a moment to follow it.
 func standards(v *view.View, g *Target) []standard {
-	late, soon := min(readerTimeouts*v.Config.ElectionTimeout[1], readerDelay), v.Promptly(g.Span)
+	late := min(readerTimeouts*v.Config.ElectionTimeout[1], readerDelay)
+	soon := v.Promptly(g.Span)
 	if g.givesUp != 0 {
 		late, soon = hurriedDelay, min(soon, (g.givesUp-v.Now)/deadlineShare)
 	}
@@ -58,7 +59,8 @@ func (s standard) forgivesDelay() bool { return slices.Max(s.delays) > 0 }
 
 func (s standard) repeats() bool { return len(s.delays) > 1 }
 
-// set holds indexes into search.repairs, in the order in which the repairs are made.
+// set holds indexes into search.repairs, in the order in which the repairs are made. They are runes so that a set converts
+// to a string, which can be a map key.
 type set []rune
 
 type verdict struct {
@@ -120,8 +122,12 @@ func (s *search) offerLongerTimeouts(a *answer.Answer, found set) {
 		return
 	}
 	longer := sim.Action{Do: sim.DoConfigure, ElectionTimeout: &[2]raft.Micros{low, 2 * low}}
-	claim := answer.Claim{Kind: answer.Cause, Code: "timing", Facts: faults.TimingOf(cfg), Goal: &s.goal.Goal, Take: 1, Remedies: []answer.Remedy{{Action: longer}}}
-	if claim.RoundTrip = faults.RoundTrip(cfg.Network); claim.RoundTrip > cfg.ElectionTimeout[0] {
+	claim := answer.Claim{
+		Kind: answer.Cause, Code: "timing", Facts: faults.TimingOf(cfg), Goal: &s.goal.Goal,
+		Take: 1, Remedies: []answer.Remedy{{Action: longer}},
+	}
+	claim.RoundTrip = faults.RoundTrip(cfg.Network)
+	if claim.RoundTrip > cfg.ElectionTimeout[0] {
 		claim.Reason = "roundTrip"
 	}
 	for variant := range 3 {
@@ -136,8 +142,8 @@ func (s *search) offerLongerTimeouts(a *answer.Answer, found set) {
 	}
 }
 
-// longestSilence returns how long a server may have to wait for a message if a set of repairs isn't made, or 0 if patience can't
-// replace them.
+// longestSilence returns how long a server may have to wait for a message if a set of repairs isn't made, or 0 if longer
+// timeouts can't replace the repairs.
 func (s *search) longestSilence(found set) raft.Micros {
 	cfg := &s.v.Config
 	tolerable := []string{"slowDisk", "slow"}
@@ -203,7 +209,9 @@ func (s *search) isSafe(chosen set) bool {
 	}
 	for _, delay := range slices.Compact(slices.Clone(s.delays)) {
 		if harm := Harm(s.v, s.commands(chosen), delay); harm != "" {
-			s.safe[string(chosen)], s.v.Harm, s.unsure = false, harm, s.unsure || harm == untested
+			s.safe[string(chosen)] = false
+			s.v.Harm = harm
+			s.unsure = s.unsure || harm == untested
 			return false
 		}
 	}
@@ -280,7 +288,8 @@ func (s *search) accepted(all set) set {
 	for _, i := range all {
 		r := &s.repairs[i]
 		if more := slices.Concat(commands, r.Commands); !r.MayBeRefused || s.v.Attempt(s.v.Cluster, more...) == nil {
-			kept, commands = append(kept, i), more
+			kept = append(kept, i)
+			commands = more
 		}
 	}
 	return kept
@@ -340,7 +349,8 @@ func (s *search) reduce(chosen set, passes func(set) bool) set {
 
 // report adds the claims for a set that works.
 func (s *search) report(a *answer.Answer, found set) {
-	summary := answer.Claim{Kind: answer.Tested, Code: "fixed", Goal: &s.goal.Goal, Facts: answer.Facts{Span: s.limit, Delays: s.delays, In: s.tried[string(found)].took}}
+	tested := answer.Facts{Span: s.limit, Delays: s.delays, In: s.tried[string(found)].took}
+	summary := answer.Claim{Kind: answer.Tested, Code: "fixed", Goal: &s.goal.Goal, Facts: tested}
 	if s.unsure {
 		summary.Reason = "unreduced"
 	} else if !s.forgivesDelay() {
@@ -369,7 +379,8 @@ func (s *search) report(a *answer.Answer, found set) {
 		a.Add(advice)
 	}
 	a.Add(summary)
-	if a.Goal = &s.goal.Goal; s.forgivesDelay() {
+	a.Goal = &s.goal.Goal
+	if s.forgivesDelay() {
 		a.Within = margin(s.v, summary.In)
 	}
 	if len(found) == 1 && s.then == nil && s.repeats() {
@@ -411,17 +422,20 @@ func (s *search) widen(before, group, after set) (pool set, took raft.Micros) {
 			continue
 		}
 		ways := subsets(pool, len(group)-1)
-		if left -= len(ways); left < 0 {
+		left -= len(ways)
+		if left < 0 {
 			break
 		}
 		slowest := took
-		if !slices.ContainsFunc(ways, func(way set) bool {
+		anyFails := slices.ContainsFunc(ways, func(way set) bool {
 			chosen := slices.Concat(before, way, set{spare}, after)
 			failed := !s.works(chosen)
 			slowest = max(slowest, s.tried[string(chosen)].took)
 			return failed
-		}) {
-			pool, took = append(pool, spare), slowest
+		})
+		if !anyFails {
+			pool = append(pool, spare)
+			took = slowest
 		}
 	}
 	return pool, took

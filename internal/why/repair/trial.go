@@ -62,7 +62,7 @@ func Run(v *view.View, t Trial) Outcome {
 	return r.finish()
 }
 
-// commandTime returns when a reader who takes a delay for the first command gives the one at this position.
+// commandTime returns when the command at a position is given, if the first command is given after a delay.
 func commandTime(v *view.View, delay raft.Micros, position int) raft.Micros {
 	return v.Now + delay + raft.Micros(position)*delay/nextCommand
 }
@@ -84,7 +84,8 @@ func (r *runner) step(until raft.Micros) bool {
 	if !r.v.Spend(view.StepCost(r.c, r.events)) || r.v.Work > r.allowed {
 		return false
 	}
-	if r.events = 0; r.notes != nil {
+	r.events = 0
+	if r.notes != nil {
 		r.notes.current = nil
 	}
 	next, _ := r.c.Next()

@@ -89,10 +89,10 @@ func (w *watcher) observe(e *sim.Event) {
 	case answer.GoalStore:
 		got = own && (Learns(e, w.Index) || stores(e, w.Index))
 	case answer.GoalSettle:
-		got = own && (Learns(e, w.Index) || e.Kind == sim.Truncated && e.Fact.Index <= w.Index ||
-			e.Kind == sim.Installed && e.Fact.OwnIndex < w.Index || e.Kind == sim.Crashed && e.LastIndex < w.Index)
+		got = own && (Learns(e, w.Index) || drops(e, w.Index))
 	case answer.GoalAnswer, answer.GoalRetry:
-		if w.observeClient(e); w.applies(e) && e.Reason == "" { // a retry would repeat the write
+		w.observeClient(e)
+		if w.applies(e) && e.Reason == "" { // a retry would repeat the write
 			w.repeats = w.repeats || w.status == pending
 			w.decide(Missed, raft.None)
 		}
@@ -101,8 +101,7 @@ func (w *watcher) observe(e *sim.Event) {
 	case answer.GoalCampaign:
 		got = own && clusterfacts.StartsCampaign(e)
 	case answer.GoalVote:
-		got = own && (e.Kind == sim.Promised && e.Paxos.OK && e.Paxos.Peer == w.Peer ||
-			e.Kind == sim.VoteDecided && e.Fact.Granted && e.Fact.Peer == w.Peer && e.Fact.Message == raft.RequestVote)
+		got = own && grantsVote(e, w.Peer)
 	case answer.GoalLease:
 		w.changed = w.changed || e.Kind == sim.Delivered
 	case answer.GoalVoter, answer.GoalPossible:
@@ -126,7 +125,7 @@ func (w *watcher) observeRival(e *sim.Event) {
 	}
 }
 
-// applies reports whether the event applies the command that the goal identifies, if it does.
+// applies reports whether the goal is about a write, and the event applies that write.
 func (g *Target) applies(e *sim.Event) bool {
 	if e.Kind != sim.Applied || g.Writer == 0 {
 		return false
@@ -149,6 +148,30 @@ func stores(e *sim.Event, index raft.Index) bool {
 	return (e.Kind == sim.Chosen || e.Kind == sim.Accepted && e.Paxos.OK) && raft.Index(e.Paxos.Slot) == index
 }
 
+// drops reports whether the event cuts a server's log off before this index.
+func drops(e *sim.Event, index raft.Index) bool {
+	switch e.Kind {
+	case sim.Truncated:
+		return e.Fact.Index <= index
+	case sim.Installed:
+		return e.Fact.OwnIndex < index
+	case sim.Crashed:
+		return e.LastIndex < index
+	}
+	return false
+}
+
+// grantsVote reports whether the event is a vote or a promise for a candidate. A pre-vote doesn't count.
+func grantsVote(e *sim.Event, candidate raft.NodeID) bool {
+	switch e.Kind {
+	case sim.Promised:
+		return e.Paxos.OK && e.Paxos.Peer == candidate
+	case sim.VoteDecided:
+		return e.Fact.Granted && e.Fact.Peer == candidate && e.Fact.Message == raft.RequestVote
+	}
+	return false
+}
+
 func (w *watcher) observeClient(e *sim.Event) {
 	id := w.Operation
 	if w.Code == answer.GoalRetry {
@@ -169,7 +192,9 @@ func (w *watcher) observeReigns(e *sim.Event) {
 		w.reigns[e.Server] = reign{active: e.Fact.Role == raft.Leader, Elected: true, Term: e.Fact.Term, since: e.At}
 	case sim.Committed:
 		r := &w.reigns[e.Server]
-		r.done, r.commits, w.changed = e.Fact.Index, true, true
+		r.done = e.Fact.Index
+		r.commits = true
+		w.changed = true
 	case sim.Persisted, sim.ConfigChanged:
 		w.changed = true
 	}
@@ -195,7 +220,8 @@ func (w *watcher) check(c *sim.Cluster, deadline raft.Micros) raft.Micros {
 	case !changed:
 	case w.Code == answer.GoalCatchUp && w.LogTerm != 0:
 		s := &view.Server{}
-		if s.Status, s.Up = w.v.StatusOf(c, w.Server); s.CommitIndex >= w.Index && (s.Base() >= w.Index || w.v.Holds(s, w.entry())) {
+		s.Status, s.Up = w.v.StatusOf(c, w.Server)
+		if s.CommitIndex >= w.Index && (s.Base() >= w.Index || w.v.Holds(s, w.entry())) {
 			w.decide(Reached, w.Server)
 		}
 	case w.Code == answer.GoalVoter:
@@ -234,19 +260,26 @@ func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros
 		}
 		if r.conf == nil {
 			status, _ := w.v.StatusOf(c, id)
-			r.conf, r.last, r.done = &status.Conf, (&view.Server{Status: status}).LastIndex(), status.CommitIndex
+			r.conf = &status.Conf
+			r.last = (&view.Server{Status: status}).LastIndex()
+			r.done = status.CommitIndex
 		}
 		due := r.since + w.Span
-		hope, w.served = hope || due <= deadline, w.served || r.commits && c.Now() >= due
+		hope = hope || due <= deadline
+		w.served = w.served || r.commits && c.Now() >= due
 		switch {
 		case c.Now() < due:
 			next = min(next, due)
 		case r.done >= r.last && (changed || !r.checked):
-			if r.checked = true; !w.v.Paxos {
+			r.checked = true
+			if !w.v.Paxos {
 				status, _ := w.v.StatusOf(c, id)
 				r.conf = &status.Conf
 			}
-			if clusterfacts.Running(c, id) && (clusterfacts.CanCommit(c, id, r.conf, w.v.Horizon(w.Span)) || r.commits && w.worksOffQueue(c, id, r.conf)) {
+			if !clusterfacts.Running(c, id) {
+				continue
+			}
+			if clusterfacts.CanCommit(c, id, r.conf, w.v.Horizon(w.Span)) || r.commits && w.worksOffQueue(c, id, r.conf) {
 				w.decide(Reached, id)
 			}
 		}

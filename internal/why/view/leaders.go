@@ -13,7 +13,10 @@ func (v *View) Leading() *Server {
 	var best *Server
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if s.Leads() && (best == nil || s.CurrentTerm > best.CurrentTerm || s.CurrentTerm == best.CurrentTerm && !v.Works(best)) {
+		if !s.Leads() {
+			continue
+		}
+		if best == nil || s.CurrentTerm > best.CurrentTerm || s.CurrentTerm == best.CurrentTerm && !v.Works(best) {
 			best = s
 		}
 	}
@@ -38,14 +41,20 @@ func (v *View) Works(leader *Server) bool {
 
 // Grants reports whether a candidate can reach a voter whose log allows it to vote for that candidate.
 func (v *View) Grants(voter, candidate *Server) bool {
-	return clusterfacts.Connected(v.Cluster, candidate.ID, voter.ID) && (v.Paxos || !voter.Newer(candidate) || v.Config.Broken.Has(raft.RuleLogUpToDate))
+	if !clusterfacts.Connected(v.Cluster, candidate.ID, voter.ID) {
+		return false
+	}
+	return v.Paxos || !voter.Newer(candidate) || v.Config.Broken.Has(raft.RuleLogUpToDate)
 }
 
 // Holdouts describes the deadlock of PreVote without CheckQuorum. The leader, Server, has no majority. Peer could reach one, but
 // Servers still hear the leader and have just refused Peer.
 func (v *View) Holdouts() (answer.Facts, bool) {
 	leader := v.Leading()
-	if leader == nil || !leader.Runs() || v.Cluster.SettingsOf(leader.ID).CheckQuorum || clusterfacts.Reach(v.Cluster, leader.ID, &leader.Conf).Reached {
+	if leader == nil || !leader.Runs() {
+		return answer.Facts{}, false
+	}
+	if v.Cluster.SettingsOf(leader.ID).CheckQuorum || clusterfacts.Reach(v.Cluster, leader.ID, &leader.Conf).Reached {
 		return answer.Facts{}, false
 	}
 	refused := map[[2]raft.NodeID]bool{}
@@ -56,7 +65,8 @@ func (v *View) Holdouts() (answer.Facts, bool) {
 	}
 	for _, id := range v.Where(func(s *Server) bool { return s.Runs() && s.Campaigns && s != leader && v.ReachOf(s).Copies.Reached }) {
 		loyal := v.Where(func(s *Server) bool {
-			return refused[[2]raft.NodeID{s.ID, id}] && s.Runs() && s != leader && s.Leader == leader.ID && clusterfacts.Open(v.Cluster, leader.ID, s.ID)
+			hearsLeader := s.Runs() && s != leader && s.Leader == leader.ID && clusterfacts.Open(v.Cluster, leader.ID, s.ID)
+			return hearsLeader && refused[[2]raft.NodeID{s.ID, id}]
 		})
 		isFree := func(voter raft.NodeID) bool {
 			return voter != leader.ID && !slices.Contains(loyal, voter) && clusterfacts.Connected(v.Cluster, id, voter)
@@ -98,7 +108,7 @@ func (v *View) RecentChanges() []int {
 	return recent
 }
 
-// CauseOfChange classifies how the leader at this position in the history lost its office.
+// CauseOfChange classifies how the leadership History.Leaders[i] ended.
 func (v *View) CauseOfChange(i int) string {
 	l := &v.History.Leaders[i]
 	c := l.Deposing
@@ -118,7 +128,7 @@ func (v *View) CauseOfChange(i int) string {
 	return "disturbed"
 }
 
-// LastOusted returns the position of the last leader that lost its office, or -1.
+// LastOusted returns the position in History.Leaders of the last leadership that ended or was replaced, or -1.
 func (v *View) LastOusted() int {
 	leaders := v.History.Leaders
 	if n := len(leaders); n > 0 && leaders[n-1].Ended.Exists() {
@@ -132,12 +142,13 @@ func (v *View) MajorityTrip(s *Server) raft.Micros {
 	return v.MajorityTime(s, func(id raft.NodeID) raft.Micros { return clusterfacts.RoundTrip(v.Cluster, s.ID, id) })
 }
 
-// MajorityTime returns how long a server waits for a majority if each voter that it's connected to takes a time, or Never.
+// MajorityTime returns how long a server waits for a majority, or Never. takes returns how long each voter needs to reply.
 func (v *View) MajorityTime(s *Server, takes func(raft.NodeID) raft.Micros) raft.Micros {
 	shortest := raft.Never
 	for i := range v.Servers {
 		limit := takes(v.Servers[i].ID)
-		if clusterfacts.Count(&s.Conf, func(id raft.NodeID) bool { return clusterfacts.Connected(v.Cluster, s.ID, id) && takes(id) <= limit }).Reached {
+		repliesInTime := func(id raft.NodeID) bool { return clusterfacts.Connected(v.Cluster, s.ID, id) && takes(id) <= limit }
+		if clusterfacts.Count(&s.Conf, repliesInTime).Reached {
 			shortest = min(shortest, limit)
 		}
 	}

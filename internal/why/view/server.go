@@ -16,13 +16,14 @@ type Server struct {
 	Shown  *sim.ServerState
 }
 
-// ReadFormerDisk adds the log of a server whose disk predates a forced recovery. It counts for nothing in the new
-// cluster, but a question may be about it.
+// ReadFormerDisk adds the log of a server whose disk predates a forced recovery. The new cluster ignores that log,
+// but a question may be about it.
 func (s *Server) ReadFormerDisk() {
 	if s.Shown.Former == 0 {
 		return
 	}
-	if s.Log = s.Shown.Log; s.Shown.Snapshot != nil {
+	s.Log = s.Shown.Log
+	if s.Shown.Snapshot != nil {
 		s.Snapshot = &raft.Snapshot{Index: s.Shown.Snapshot.LastIncludedIndex, Term: s.Shown.Snapshot.LastIncludedTerm}
 	}
 }

@@ -24,9 +24,9 @@ type View struct {
 	// Harm is a safety property that a repair violated, although it reached its goal.
 	Harm string
 
-	Copy, Probe sim.Foresight
+	Copy, Probe sim.Foresight // reusable memory for one copy of the cluster each
 	Work, Limit int
-	reported    int // how much of the work onSpend has heard of
+	reported    int // how much of the work has been passed to onSpend
 	onSpend     func(work int) error
 	Err         error // from onSpend
 }
@@ -35,13 +35,16 @@ type View struct {
 func New(c *sim.Cluster, h *history.History) *View {
 	v := &View{Cluster: c, Now: c.Now(), Config: c.Settings(), State: c.State(), Limit: MaxWork}
 	v.Paxos = v.Config.Algorithm == sim.MultiPaxos
-	if v.History, v.Recorded = h, h != nil; h == nil {
+	v.History = h
+	v.Recorded = h != nil
+	if h == nil {
 		v.History = history.New(sim.Config{Algorithm: v.Config.Algorithm})
 	}
 	for i := range v.State.Servers {
 		shown := &v.State.Servers[i]
 		s := Server{ID: shown.Server, Frozen: shown.Status == sim.StatusFrozen, Shown: shown}
-		if s.Status, s.Up = c.StatusOf(s.ID); !s.Up {
+		s.Status, s.Up = c.StatusOf(s.ID)
+		if !s.Up {
 			s.Status, _ = c.StatusIfRestarted(s.ID)
 		}
 		v.Servers = append(v.Servers, s)
@@ -89,7 +92,8 @@ func Without(ids []raft.NodeID, id raft.NodeID) []raft.NodeID {
 	return slices.DeleteFunc(slices.Clone(ids), func(other raft.NodeID) bool { return other == id })
 }
 
-// Subject returns the entry that a question about an index means, and a server that has it or has compacted it.
+// Subject returns the entry that a question about an index refers to, and a server that has it or has compacted it. It prefers
+// the asked server, then one that knows the index is committed, then the leader, and then the entry with the highest term.
 func (v *View) Subject(index raft.Index, asked *Server) (raft.Entry, *Server) {
 	has := func(s *Server) bool { return s != nil && index > 0 && (s.Term(index) != 0 || s.Base() >= index) }
 	holder := asked

@@ -22,14 +22,16 @@ const (
 
 // Budget lowers the limit on the answer's work, unless limit is 0. onSpend may be nil.
 func (v *View) Budget(limit int, onSpend func(work int) error) {
-	if v.onSpend = onSpend; limit > 0 {
+	v.onSpend = onSpend
+	if limit > 0 {
 		v.Limit = min(limit, MaxWork)
 	}
 }
 
 // Spend charges work, and reports whether the answer may go on.
 func (v *View) Spend(work int) bool {
-	if v.Work += work; v.Work-v.reported >= reportEvery {
+	v.Work += work
+	if v.Work-v.reported >= reportEvery {
 		v.Report()
 	}
 	return !v.Exhausted()

@@ -23,10 +23,16 @@ var lessons = []struct {
 	{"who-may-lead", []string{"newerLog", "vote.logOlder", "leaderCompleteness"}},
 	{"tuning", []string{"principle.roundTrip", "principle.heartbeat", "principle.placement"}},
 	{"rough-networks", []string{"unseated", "deposedBy", "ousted.noQuorum", "vote.led", "holdout", "churn", "unstable"}},
-	{"clients", []string{"skipped", "repeated", "expired", "staleRead", "local", "decided.read", "decided.lease", "gaveUp", "answered", "linearizability"}},
-	{"same-logs", []string{"lostEntry", "removed", "displaced", "slowCommit.displaced", "leaderLacks", "lagging", "lag", "logMatching", "stateMachineSafety"}},
+	{"clients", []string{
+		"skipped", "repeated", "expired", "staleRead", "local", "decided.read", "decided.lease", "gaveUp", "answered", "linearizability",
+	}},
+	{"same-logs", []string{
+		"lostEntry", "removed", "displaced", "slowCommit.displaced", "leaderLacks", "lagging", "lag", "logMatching", "stateMachineSafety",
+	}},
 	{"four-questions", []string{"splitVote", "vote", "twoLeaders", "deposed", "electionSafety", "voteOnce"}},
-	{"replication", []string{"decided", "committing", "acknowledged", "bypassed", "slowOperation", "slowCommit", "noReply", "wrongCommit", minority}},
+	{"replication", []string{
+		"decided", "committing", "acknowledged", "bypassed", "slowOperation", "slowCommit", "noReply", "wrongCommit", minority,
+	}},
 	{"election", []string{"noLeader", "leaderChange", "slowElection", "onlyLeader", "elected", "ousted", "follows", "timerSet"}},
 }
 
@@ -36,10 +42,15 @@ func chooseLesson(v *view.View, a *answer.Answer) string {
 		return paxosLesson
 	}
 	isTopic := func(topic string) bool {
-		ended := a.Lead.Code == "leaderChange" && topic == "ousted.noQuorum" && pick(a, "ousted") != nil && isNamed(pick(a, "ousted"), topic)
-		return ended || isNamed(a.Lead, topic) || a.Lead.Code == "violated" && a.Lead.Key == topic ||
-			a.Principle != nil && isNamed(a.Principle, topic) ||
-			slices.ContainsFunc(a.Causes, func(c answer.Culprit) bool { return c.Code == topic })
+		if a.Lead.Code == "leaderChange" && topic == "ousted.noQuorum" {
+			if end := pick(a, "ousted"); end != nil && isNamed(end, topic) {
+				return true
+			}
+		}
+		inLead := isNamed(a.Lead, topic) || a.Lead.Code == "violated" && a.Lead.Key == topic
+		inPrinciple := a.Principle != nil && isNamed(a.Principle, topic)
+		inCauses := slices.ContainsFunc(a.Causes, func(c answer.Culprit) bool { return c.Code == topic })
+		return inLead || inPrinciple || inCauses
 	}
 	for _, l := range lessons {
 		if slices.ContainsFunc(l.topics, isTopic) {
