@@ -9,8 +9,8 @@ import (
 	"raftplayground/raft"
 )
 
-// each returns the suspects that are each necessary for the symptom, or for most of it.
-func (q *inquiry) each(among []*faults.Suspect) finding {
+// findNecessary returns the suspects that are each necessary for the symptom, or for most of it.
+func (q *inquiry) findNecessary(among []*faults.Suspect) finding {
 	var sure, unsure []finding
 	var passed []*faults.Suspect
 	judge := func(f finding) {
@@ -18,7 +18,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 			return
 		}
 		passed = append(passed, f.without...)
-		if q.undermines(f.without[0]) || q.wait && q.share(f.without[0]) > mainShare || q.reliable(f.without) {
+		if q.breaksAssumption(f.without[0]) || q.isWait && q.pathShare(f.without[0]) > mainShare || q.recursInAllControls(f.without) {
 			sure = append(sure, f)
 		} else {
 			unsure = append(unsure, f)
@@ -36,7 +36,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 	most := math.Inf(-1)
 	for _, earlier := range unsure {
 		f := q.test(earlier.without, luckyReplays, q.bound)
-		if !f.gone && q.v.Work > q.allowed && !likeliest.gone {
+		if !f.gone && q.v.Work > q.workLimit && !likeliest.gone {
 			likeliest = earlier
 		}
 		if !f.gone {
@@ -44,12 +44,12 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 		}
 		s, contrast := f.without[0], q.contrast(f)
 		if contrast <= clearContrast {
-			contrast = max(contrast, q.unrestContrast(f.without))
+			contrast = max(contrast, q.instabilityContrast(f.without))
 		}
 		switch {
 		case contrast > clearContrast:
 			sure = append(sure, f)
-		case q.wait && contrast < noiseContrast && q.share(s) < minorShare && !s.Traits().ByChance: // the wait was bad luck
+		case q.isWait && contrast < noiseContrast && q.pathShare(s) < minorShare && !s.Traits().ByChance: // the wait was bad luck
 		case contrast > most+noiseContrast: // in a near tie, the suspect that was ranked first wins
 			likeliest, most = f, contrast
 		}
@@ -58,7 +58,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 	// a fault from before the network became unreliable.
 	explainsAlone := func(f finding) bool {
 		s, later := f.without[0], likeliest.without[0]
-		return q.undermines(s) || s.Command != history.Initial && (s.At >= later.At || !later.Traits().Unreliable)
+		return q.breaksAssumption(s) || s.Command != history.Initial && (s.At >= later.At || !later.Traits().Unreliable)
 	}
 	if likeliest.gone && !slices.ContainsFunc(sure, explainsAlone) {
 		sure = slices.Insert(sure, 0, likeliest)
@@ -69,7 +69,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 	// A server whose timeouts are shorter than the cluster's is the same as a cluster whose timeouts are longer than that
 	// server's, so both pass. The cause is the one that deviates.
 	isServerTiming := func(f finding) bool { return f.without[0].Code == "timing" && len(f.without[0].Servers) > 0 }
-	if !q.wait && slices.ContainsFunc(sure, isServerTiming) {
+	if !q.isWait && slices.ContainsFunc(sure, isServerTiming) {
 		sure = slices.DeleteFunc(sure, func(f finding) bool { return f.without[0].IsGenerous() })
 	}
 	sure = slices.DeleteFunc(slices.Clone(sure), func(f finding) bool { return q.onlyPickedLeader(f.without[0], sure) })
@@ -80,13 +80,13 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 			return f
 		}
 		// Suspects of one kind are named as one cause, so leaving all of them out has to help too.
-		kin := slices.DeleteFunc(slices.Clone(named), func(s *faults.Suspect) bool { return !s.Joins(f.without[0]) })
-		if len(kin) == 0 || q.test(append(kin, f.without...), replays, q.bound).gone {
+		sameKind := slices.DeleteFunc(slices.Clone(named), func(s *faults.Suspect) bool { return !s.Joins(f.without[0]) })
+		if len(sameKind) == 0 || q.test(append(sameKind, f.without...), replays, q.bound).gone {
 			named = append(named, f.without...)
 		}
 	}
 	limit := maxNamed
-	if q.undermines(named[0]) { // the other suspects only created the opportunity
+	if q.breaksAssumption(named[0]) { // the other suspects only created the opportunity
 		limit--
 		named = slices.DeleteFunc(named, func(s *faults.Suspect) bool { return s.Code == "manual" || s.Code == "tampered" })
 	}
@@ -94,7 +94,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 		named = named[:len(named)-1]
 	}
 	if len(named) > len(sure[0].without) {
-		q.allowed += lastTestWork
+		q.workLimit += lastTestWork
 		if f := q.test(named, replays, q.bound); f.gone {
 			return f
 		}
@@ -111,35 +111,35 @@ func (q *inquiry) onlyPickedLeader(s *faults.Suspect, causes []finding) bool {
 	})
 }
 
-// first returns the latest suspect that is necessary for the symptom. There is no other evidence against these suspects, so
+// findLatestNecessary returns the latest suspect that is necessary for the symptom. There is no other evidence against these suspects, so
 // the symptom must return in every control.
-func (q *inquiry) first(among []*faults.Suspect) finding {
+func (q *inquiry) findLatestNecessary(among []*faults.Suspect) finding {
 	for _, s := range among[:min(len(among), maxTested)] {
-		if f := q.test([]*faults.Suspect{s}, replays, q.bound); f.gone && q.reliable(f.without) {
+		if f := q.test([]*faults.Suspect{s}, replays, q.bound); f.gone && q.recursInAllControls(f.without) {
 			return f
 		}
 	}
 	return finding{}
 }
 
-// together handles suspects of different kinds that each suffice for the symptom, or that add up to it.
-func (q *inquiry) together(among []*faults.Suspect) finding {
+// findCombination handles suspects of different kinds that each suffice for the symptom, or that add up to it.
+func (q *inquiry) findCombination(among []*faults.Suspect) finding {
 	// A change of membership that failed in the real run may succeed in a replay, and do harm only there.
 	f := q.shrink(slices.DeleteFunc(slices.Clone(among), func(s *faults.Suspect) bool { return s.Code == "membership" }), q.strict)
 	if q.loose > q.strict { // what only adds a little to a long wait isn't its cause
 		f = q.dropKinds(f, q.loose)
 	}
-	if q.wait && q.loose < percent(q.actual, nearlyAllPercent) {
+	if q.isWait && q.loose < percent(q.actual, nearlyAllPercent) {
 		f = q.dropMasked(f, q.actual)
 	}
 	f = q.dropPreempted(f)
 	if !f.gone {
 		return finding{}
 	}
-	q.allowed += lastTestWork
+	q.workLimit += lastTestWork
 	isFar := func(s *faults.Suspect) bool { return !q.isNear(s) }
 	doubtful := len(f.without) == 1 || q.Outcome.Code == "churn" || slices.ContainsFunc(f.without, isFar)
-	if doubtful && !q.reliable(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
+	if doubtful && !q.recursInAllControls(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
 		return finding{}
 	}
 	return f
@@ -153,7 +153,7 @@ func (q *inquiry) needsEachKind(f finding) bool {
 		if len(rest) == 0 || slices.IndexFunc(f.without, s.Joins) != i {
 			continue
 		}
-		if !q.convinces(own, f.From) && q.convinces(rest, f.From) { // it would only have caused a similar outcome
+		if !q.visiblyRemovesOutcome(own, f.From) && q.visiblyRemovesOutcome(rest, f.From) { // it would only have caused a similar outcome
 			return false
 		}
 		for variant, returned := 0, 0; 2*returned < luckyReplays; variant++ {
@@ -188,11 +188,11 @@ func (q *inquiry) dropMasked(f finding, actual int64) finding {
 
 // dropUnstated drops the suspects that only add to a part of the wait that the outcome doesn't state.
 func (q *inquiry) dropUnstated(f finding) finding {
-	if q.stated == nil || len(faults.Merged(f.without)) < 2 {
+	if q.measureStated == nil || len(faults.Merged(f.without)) < 2 {
 		return f
 	}
-	defer q.measuring(q.stated)()
-	q.allowed += lastTestWork
+	defer q.useMeasure(q.measureStated)()
+	q.workLimit += lastTestWork
 	actual, _, ok := q.replay(nil, q.from, 0, q.actual+int64(backlogged))
 	if !ok || actual == 0 {
 		return f
@@ -204,8 +204,8 @@ func (q *inquiry) dropUnstated(f finding) finding {
 	return fewer
 }
 
-// measuring replaces the measure that replays use, until restore is called.
-func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
+// useMeasure replaces the measure that replays use, until restore is called.
+func (q *inquiry) useMeasure(other func(*rerun, int64) int64) (restore func()) {
 	own, controls := q.measure, q.controls
 	q.measure, q.controls = other, map[controlKey][]int64{}
 	return func() { q.measure, q.controls = own, controls }
@@ -213,10 +213,10 @@ func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
 
 // dropPreempted drops the suspects that would only have caused a later or shorter symptom, had the others not come first.
 func (q *inquiry) dropPreempted(f finding) finding {
-	if q.alike == nil {
+	if q.measureSimilar == nil {
 		return f
 	}
-	defer q.measuring(q.alike)()
+	defer q.useMeasure(q.measureSimilar)()
 	f = q.dropKinds(f, 0)
 	if slices.ContainsFunc(f.without, func(s *faults.Suspect) bool { return q.isUnproven(f, s, 0) }) {
 		return finding{}
@@ -271,7 +271,7 @@ func (q *inquiry) shrink(among []*faults.Suspect, bound int64) finding {
 		}
 	}
 	// If the work ran out, some of the suspects that are left may be innocent. Suspects of one kind still are one cause.
-	if kinds := len(faults.Merged(best.without)); kinds > maxNamed || q.v.Work > q.allowed && kinds > 1 {
+	if kinds := len(faults.Merged(best.without)); kinds > maxNamed || q.v.Work > q.workLimit && kinds > 1 {
 		return finding{}
 	}
 	named := best.without

@@ -51,30 +51,30 @@ type finding struct {
 func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool) ([]*faults.Suspect, *answer.Replay) {
 	q := &inquiry{rewinder: w, Symptom: s, path: path, controls: map[controlKey][]int64{}}
 	q.earliest = max(min(w.v.History.EventsBefore(s.Until, maxChanged), s.Since-w.v.LeadUp(), s.from), 0)
-	near, far := q.lineUp()
+	near, far := q.rankSuspects()
 	q.noteUntested()
 	if len(near)+len(far) == 0 {
 		return nil, nil
 	}
-	defer func() { w.unfinished = w.unfinished || w.v.Work > w.allowed || w.v.Exhausted() }()
-	w.allowed = w.v.Limit
-	if _, ok := w.moment(q.earliest); !ok {
+	defer func() { w.unfinished = w.unfinished || w.v.Work > w.workLimit || w.v.Exhausted() }()
+	w.workLimit = w.v.Limit
+	if _, ok := w.checkpointAt(q.earliest); !ok {
 		return nil, nil
 	}
-	w.allowed = w.v.Work + pastWork
+	w.workLimit = w.v.Work + pastWork
 	all := slices.Concat(near, far)
 	if !q.calibrate(near, all) {
 		return nil, nil
 	}
-	f := q.each(near)
+	f := q.findNecessary(near)
 	if !f.gone && !repairable {
-		f = q.together(near)
+		f = q.findCombination(near)
 	}
 	if !f.gone {
-		f = q.first(far)
+		f = q.findLatestNecessary(far)
 	}
 	if !f.gone && !repairable && len(far) > 0 {
-		f = q.together(all)
+		f = q.findCombination(all)
 	}
 	f = q.dropUnstated(f)
 	if f.gone {
@@ -87,7 +87,7 @@ func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool)
 // has to account for a good part of the difference.
 func (q *inquiry) calibrate(near, all []*faults.Suspect) bool {
 	limit := int64(max(q.v.Horizon(0), sim.OperationTimeout+view.Second))
-	if !q.wait {
+	if !q.isWait {
 		limit = churnLeft*(q.tolerated+1) - 1 // the largest count for which this many are tolerated
 	}
 	actual, _, ok := q.replay(nil, q.from, 0, limit)
@@ -95,7 +95,7 @@ func (q *inquiry) calibrate(near, all []*faults.Suspect) bool {
 	q.bound = q.tolerated
 	q.strict = q.tolerated
 	q.loose = max(q.tolerated, actual/2)
-	if !ok || actual <= q.tolerated || !q.wait {
+	if !ok || actual <= q.tolerated || !q.isWait {
 		return ok && actual > q.tolerated
 	}
 	for _, without := range [][]*faults.Suspect{near, all} {
@@ -151,7 +151,7 @@ func (q *inquiry) forkOf(without []*faults.Suspect) raft.Micros {
 // begin starts a replay without some suspects, or returns nil if the work ran out. It also returns the replay's initial
 // configuration if that differs from the real one.
 func (q *inquiry) begin(without []*faults.Suspect, fork raft.Micros, variant int) (r *rerun, changed *sim.Config) {
-	from, ok := q.moment(max(min(fork, q.from), 0))
+	from, ok := q.checkpointAt(max(min(fork, q.from), 0))
 	if !ok {
 		return nil, nil
 	}
@@ -180,13 +180,13 @@ func (q *inquiry) replay(without []*faults.Suspect, fork raft.Micros, variant in
 		return 0, shown, false
 	}
 	defer q.v.Copy.Forget()
-	if all := q.allowed; len(without) > 0 {
-		q.allowed = min(all, q.v.Work+replayWork)
-		defer func() { q.allowed, q.unfinished = all, q.unfinished || r.cutShort }()
+	if all := q.workLimit; len(without) > 0 {
+		q.workLimit = min(all, q.v.Work+replayWork)
+		defer func() { q.workLimit, q.unfinished = all, q.unfinished || r.cutShort }()
 	}
 	shown.Config, size = cfg, q.measure(r, limit)
 	if variant == 0 && size <= limit && len(without) > 0 {
-		r.see = nil
+		r.onEvent = nil
 		r.advance(q.Until, nil) // to find out which of the remaining commands are still possible
 		if q.shows != nil && q.shows(r) {
 			size = limit + 1
@@ -198,8 +198,8 @@ func (q *inquiry) replay(without []*faults.Suspect, fork raft.Micros, variant in
 	return size, shown, !r.cutShort && !q.v.Exhausted()
 }
 
-// convinces reports whether the replay that the reader can open is visibly free of the outcome.
-func (q *inquiry) convinces(without []*faults.Suspect, fork raft.Micros) bool {
+// visiblyRemovesOutcome reports whether the replay that the reader can open is visibly free of the outcome.
+func (q *inquiry) visiblyRemovesOutcome(without []*faults.Suspect, fork raft.Micros) bool {
 	if q.remains == nil {
 		return true
 	}
@@ -218,7 +218,7 @@ func (q *inquiry) test(without []*faults.Suspect, runs int, bound int64) finding
 	for variant := 0; variant < runs; variant++ {
 		size, shown, ok := q.replay(without, fork, variant, bound)
 		switch {
-		case !ok, size > bound && (variant == 0 || f.Recurred > 0), variant == 0 && !q.convinces(without, fork):
+		case !ok, size > bound && (variant == 0 || f.Recurred > 0), variant == 0 && !q.visiblyRemovesOutcome(without, fork):
 			return finding{}
 		case size > bound:
 			f.Recurred, runs = 1, runs+extraReplays
@@ -273,8 +273,8 @@ func (q *inquiry) passesControl(f finding) bool {
 	return confirmed > f.Recurred
 }
 
-// reliable reports whether the symptom returns in every control.
-func (q *inquiry) reliable(without []*faults.Suspect) bool {
+// recursInAllControls reports whether the symptom returns in every control.
+func (q *inquiry) recursInAllControls(without []*faults.Suspect) bool {
 	for runs := 1; runs < replays; runs++ {
 		if sizes := q.control(without, runs, q.bound); sizes == nil || sizes[runs-1] <= q.bound {
 			return false
@@ -294,18 +294,18 @@ func (q *inquiry) contrast(f finding) float64 {
 	}
 	with := mean(q.control(f.without, len(f.sizes)-1, q.actual))
 	without := mean(f.sizes[1:])
-	if q.wait || q.tolerated > 0 { // the real run may have been an unlucky one
+	if q.isWait || q.tolerated > 0 { // the real run may have been an unlucky one
 		return (with - without) / max(with, float64(q.actual)/2)
 	}
 	return (with - without) / float64(q.actual)
 }
 
-// unrestContrast is like contrast, but compares the instability that the symptom came from.
-func (q *inquiry) unrestContrast(without []*faults.Suspect) float64 {
-	if q.unrest == nil {
+// instabilityContrast is like contrast, but compares the instability that the symptom came from.
+func (q *inquiry) instabilityContrast(without []*faults.Suspect) float64 {
+	if q.instability == nil {
 		return math.Inf(-1)
 	}
-	defer q.measuring(q.unrest)()
+	defer q.useMeasure(q.instability)()
 	fork := q.forkOf(without)
 	mean := func(without []*faults.Suspect, first, runs int) (sum float64) {
 		for variant := first; variant < first+runs; variant++ {
@@ -317,7 +317,7 @@ func (q *inquiry) unrestContrast(without []*faults.Suspect) float64 {
 	actual := mean(nil, 0, 1)
 	with := mean(nil, 1, replays)
 	spared := mean(without, 1, replays)
-	if q.v.Work > q.allowed || 2*spared >= with { // a smaller difference may be luck
+	if q.v.Work > q.workLimit || 2*spared >= with { // a smaller difference may be luck
 		return math.Inf(-1)
 	}
 	return (with - spared) / max(with, actual/2)

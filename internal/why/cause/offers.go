@@ -34,7 +34,7 @@ func (w *rewinder) offerPreVote(a *answer.Answer) {
 	turnOn := []sim.Action{{Do: sim.DoConfigure, PreVote: new(true)}}
 	off := []*faults.Suspect{{Command: history.Initial, Undo: turnOn}}
 	q := &inquiry{rewinder: w, Symptom: &Symptom{from: from, Until: l.Ended.At, measure: countChanges(from, to)}}
-	w.allowed = v.Work + lastTestWork
+	w.workLimit = v.Work + lastTestWork
 	for variant := range replays {
 		if changes, _, ok := q.replay(off, from, variant, 0); !ok || changes > 0 || from >= l.Ended.At {
 			return
@@ -59,7 +59,7 @@ func (w *rewinder) offerStaleRead(a *answer.Answer, s *Symptom) {
 	read.Level, read.To = sim.LevelStale, cmp.Or(read.To, o.First, o.Asked)
 	q := &inquiry{rewinder: w, Symptom: s}
 	f := answer.Facts{Server: read.To, Operation: o.ID, At: read.At, Count: replays}
-	w.allowed = v.Work + lastTestWork
+	w.workLimit = v.Work + lastTestWork
 	for variant := range replays {
 		r, _ := q.begin(nil, read.At, variant)
 		if r == nil {

@@ -10,8 +10,8 @@ import (
 	"raftplayground/raft"
 )
 
-// lineUp returns the suspects that were active where and when the symptom arose (near), and the others (far), likeliest first.
-func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
+// rankSuspects returns the suspects that were active where and when the symptom arose (near), and the others (far), likeliest first.
+func (q *inquiry) rankSuspects() (near, far []*faults.Suspect) {
 	suspects := slices.DeleteFunc(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until), func(s *faults.Suspect) bool {
 		isPremise := q.premise != nil && q.premise(s)
 		return isPremise || q.isTooOld(s) || q.isRepaired(s) || q.isIdleTimer(s)
@@ -65,7 +65,7 @@ func (q *inquiry) isTooOld(s *faults.Suspect) bool {
 
 // noteUntested records the suspects that are too old to be tested, unless there is nothing to explain.
 func (q *inquiry) noteUntested() {
-	if q.wait && q.Until-q.Since <= Noticeable {
+	if q.isWait && q.Until-q.Since <= Noticeable {
 		return
 	}
 	suspects := faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until)
@@ -82,7 +82,7 @@ func (q *inquiry) noteUntested() {
 func (q *inquiry) isNear(s *faults.Suspect) bool {
 	involves := func(id raft.NodeID) bool { return q.involved == nil || slices.Contains(q.involved, id) }
 	switch {
-	case q.undermines(s):
+	case q.breaksAssumption(s):
 		return true
 	case s.IsUsual():
 		return false
@@ -96,30 +96,30 @@ func (q *inquiry) isNear(s *faults.Suspect) bool {
 	return len(s.Servers) == 0 || slices.ContainsFunc(s.Servers, involves)
 }
 
-// undermines reports whether the symptom is one that the algorithm rules out, and the suspect breaks one of its rules
+// breaksAssumption reports whether the symptom is one that the algorithm rules out, and the suspect breaks one of its rules
 // or assumptions.
-func (q *inquiry) undermines(s *faults.Suspect) bool {
+func (q *inquiry) breaksAssumption(s *faults.Suspect) bool {
 	return q.Unsafe && s.Traits().Unsafe || q.Lease && s.BreaksLease()
 }
 
 const (
 	// pathWeight is what a suspect gains if it explains the whole critical path: more than any weight in the catalog.
 	pathWeight = 10
-	// underminingWeight outweighs everything else, because no other suspect can cause a safety violation alone.
-	underminingWeight = 2 * pathWeight
+	// brokenAssumptionWeight outweighs everything else, because no other suspect can cause a safety violation alone.
+	brokenAssumptionWeight = 2 * pathWeight
 )
 
 // weight says how likely a suspect is before any replay. The chain of events that led to the symptom counts the most.
 func (q *inquiry) weight(s *faults.Suspect) int {
 	weight := s.Traits().Weight
-	if q.undermines(s) {
-		weight += underminingWeight
+	if q.breaksAssumption(s) {
+		weight += brokenAssumptionWeight
 	}
-	return weight + int(pathWeight*q.share(s))
+	return weight + int(pathWeight*q.pathShare(s))
 }
 
-// share returns how much of the critical path was spent in waits of the kind that a suspect causes.
-func (q *inquiry) share(s *faults.Suspect) float64 {
+// pathShare returns how much of the critical path was spent in waits of the kind that a suspect causes.
+func (q *inquiry) pathShare(s *faults.Suspect) float64 {
 	if q.path == nil || q.path.Total == 0 {
 		return 0
 	}

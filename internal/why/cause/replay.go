@@ -13,24 +13,24 @@ import (
 
 // rewinder replays the run of a view, as it was or with changes.
 type rewinder struct {
-	v       *view.View
-	moments map[raft.Micros]history.Checkpoint // before the commands at these times
-	allowed int                                // the answer's work at which replays must stop
+	v           *view.View
+	checkpoints map[raft.Micros]history.Checkpoint // before the commands at these times
+	workLimit   int                                // the answer's work at which replays must stop
 
 	untested   *answer.Claim // says which suspects were too old for the replays, or nil
 	unfinished bool          // the work ran out during an inquiry
 }
 
-// before returns the latest known cluster from which the run can be changed at a time. Its cluster is nil at the
+// checkpointBefore returns the latest known cluster from which the run can be changed at a time. Its cluster is nil at the
 // beginning of the run.
-func (w *rewinder) before(at raft.Micros) history.Checkpoint {
+func (w *rewinder) checkpointBefore(at raft.Micros) history.Checkpoint {
 	var best history.Checkpoint
 	for _, known := range w.v.History.Checkpoints {
 		if known.Cluster.Now() < at {
 			best = known
 		}
 	}
-	for time, known := range w.moments {
+	for time, known := range w.checkpoints {
 		if time <= at && (best.Cluster == nil || time > best.Cluster.Now()) {
 			best = known
 		}
@@ -38,18 +38,18 @@ func (w *rewinder) before(at raft.Micros) history.Checkpoint {
 	return best
 }
 
-// moment returns the real run just before the commands at a time. ok is false if the work ran out.
-func (w *rewinder) moment(at raft.Micros) (history.Checkpoint, bool) {
-	if known, ok := w.moments[at]; ok {
+// checkpointAt returns the real run just before the commands at a time. ok is false if the work ran out.
+func (w *rewinder) checkpointAt(at raft.Micros) (history.Checkpoint, bool) {
+	if known, ok := w.checkpoints[at]; ok {
 		return known, true
 	}
-	r := w.start(new(sim.Foresight), w.before(at), at-1)
+	r := w.start(new(sim.Foresight), w.checkpointBefore(at), at-1)
 	r.advance(at, nil)
 	if r.cutShort {
 		return history.Checkpoint{}, false
 	}
-	w.moments[at] = history.Checkpoint{Cluster: r.c, Next: r.next}
-	return w.moments[at], true
+	w.checkpoints[at] = history.Checkpoint{Cluster: r.c, Next: r.next}
+	return w.checkpoints[at], true
 }
 
 // rerun is a replay in progress.
@@ -59,7 +59,7 @@ type rerun struct {
 	c        *sim.Cluster
 	next     int         // the next of the run's commands
 	last     raft.Micros // later commands aren't given
-	see      func(*sim.Event)
+	onEvent  func(*sim.Event)
 	events   int // not charged yet
 	cutShort bool
 
@@ -99,8 +99,8 @@ func (r *rerun) observe(e *sim.Event) {
 	if r.forked && clusterfacts.WinsElection(e) {
 		r.leaders = append(r.leaders, e.Server)
 	}
-	if r.see != nil {
-		r.see(e)
+	if r.onEvent != nil {
+		r.onEvent(e)
 	}
 }
 
@@ -131,7 +131,7 @@ func (r *rerun) advance(to raft.Micros, done func() bool) bool {
 			r.next++
 			r.repeat(r.next - 1)
 		}
-		r.cutShort = !r.v.Spend(view.StepCost(r.c, r.events)) || r.v.Work > r.allowed
+		r.cutShort = !r.v.Spend(view.StepCost(r.c, r.events)) || r.v.Work > r.workLimit
 		r.events = 0
 	}
 	return false
@@ -180,11 +180,11 @@ func (r *rerun) give(a sim.Action) {
 // review replays the real run's events between two times, with their original sequence numbers. watch gets the cluster at
 // the start, and returns the observer. The result is false if the work ran out.
 func (w *rewinder) review(from, to raft.Micros, watch func(*sim.Cluster) func(*sim.Event)) bool {
-	r := w.start(&w.v.Copy, (&rewinder{v: w.v}).before(from), to)
+	r := w.start(&w.v.Copy, (&rewinder{v: w.v}).checkpointBefore(from), to)
 	defer w.v.Copy.Forget()
-	var see func(*sim.Event)
+	var onEvent func(*sim.Event)
 	seq, violations := r.c.Seq(), w.v.History.Violations
-	r.see = func(e *sim.Event) {
+	r.onEvent = func(e *sim.Event) {
 		// The replay has no checkers, so skip the numbers that their events had in the real run.
 		for seq++; len(violations) > 0 && violations[0].Event.Seq <= seq; violations = violations[1:] {
 			if violations[0].Event.Seq == seq && e.Kind != sim.ViolationFound {
@@ -192,12 +192,12 @@ func (w *rewinder) review(from, to raft.Micros, watch func(*sim.Cluster) func(*s
 			}
 		}
 		e.Seq = seq
-		if see != nil {
-			see(e)
+		if onEvent != nil {
+			onEvent(e)
 		}
 	}
 	r.advance(from-1, nil)
-	see = watch(r.c)
+	onEvent = watch(r.c)
 	r.advance(to, nil)
 	return !r.cutShort
 }
@@ -238,7 +238,7 @@ func Trace(v *view.View, subject critical.Subject, since raft.Micros) *critical.
 		return nil
 	}
 	var tracker *critical.Tracker
-	w := &rewinder{v: v, allowed: v.Limit}
+	w := &rewinder{v: v, workLimit: v.Limit}
 	if !w.review(from, until, func(c *sim.Cluster) func(*sim.Event) {
 		tracker = critical.FollowFrom(c, subject)
 		return tracker.Observe

@@ -22,7 +22,7 @@ func FateOf(v *view.View, o *history.Operation) (write clusterfacts.Write, ok bo
 		until = max(until, lost.Event.At)
 	}
 	write = clusterfacts.FollowWrite(&o.Operation)
-	w := &rewinder{v: v, allowed: v.Work + pastWork}
+	w := &rewinder{v: v, workLimit: v.Work + pastWork}
 	ok = w.review(o.Began.At, until, func(*sim.Cluster) func(*sim.Event) { return write.Observe })
 	return write, ok
 }
@@ -33,12 +33,12 @@ func OutageSpan(v *view.View) (span raft.Micros, exact bool) {
 	if !v.Recorded || clusterfacts.WorkingLeader(v.Cluster) != raft.None {
 		return 0, false
 	}
-	w := &rewinder{v: v, allowed: v.Work + pastWork}
-	r := w.start(&v.Copy, w.before(v.History.EventsBefore(v.Now, 2*maxChanged)), v.Now)
+	w := &rewinder{v: v, workLimit: v.Work + pastWork}
+	r := w.start(&v.Copy, w.checkpointBefore(v.History.EventsBefore(v.Now, 2*maxChanged)), v.Now)
 	defer v.Copy.Forget()
 	outage, changed := clusterfacts.Outage{Since: r.c.Now()}, true
 	exact = outage.Since == 0
-	r.see = func(e *sim.Event) {
+	r.onEvent = func(e *sim.Event) {
 		if e.Action != nil || e.Kind == sim.RoleChanged || e.Kind == sim.TermChanged || e.Kind == sim.ConfigChanged {
 			changed = true
 		}

@@ -16,7 +16,7 @@ import (
 
 // follow finds an operation in a replay. The result is updated as the replay advances. The workload's operations differ from
 // run to run, so it follows the client's next one of the same kind. With pin, the client asks the same server first as it did.
-func (r *rerun) follow(o *history.Operation, pin bool, see func(*sim.Event)) *sim.Operation {
+func (r *rerun) follow(o *history.Operation, pin bool, onEvent func(*sim.Event)) *sim.Operation {
 	found, giving := new(sim.Operation), false
 	r.amend = func(position int, a *sim.Action) {
 		// A client that knows no leader picks a random server. Which one matters more than most faults.
@@ -25,7 +25,7 @@ func (r *rerun) follow(o *history.Operation, pin bool, see func(*sim.Event)) *si
 			a.To = cmp.Or(a.To, o.First)
 		}
 	}
-	r.see = func(e *sim.Event) {
+	r.onEvent = func(e *sim.Event) {
 		if e.Operation != nil {
 			sameKind := e.Operation.Client == o.Client && e.Operation.Op == o.Op
 			startedByWorkload := o.Workload && e.Kind == sim.Invoked && e.At >= o.Invoked && sameKind
@@ -34,8 +34,8 @@ func (r *rerun) follow(o *history.Operation, pin bool, see func(*sim.Event)) *si
 				*found = *e.Operation
 			}
 		}
-		if see != nil {
-			see(e)
+		if onEvent != nil {
+			onEvent(e)
 		}
 	}
 	return found
@@ -96,14 +96,14 @@ func OperationSymptom(v *view.View, o *history.Operation, code string) *Symptom 
 	default:
 		s.Outcome = outcomeOf("slowOperation", f)
 	}
-	s.wait, s.timed = true, true
+	s.isWait, s.timed = true, true
 	// A short delay can be lost in the noise, while the change of leader behind it has a clear cause.
 	i := slices.IndexFunc(v.History.Leaders, func(l history.Leadership) bool {
 		return l.Elected.At >= s.Since-2*history.UsualCommit && l.Elected.At <= s.Until
 	})
 	if i > 0 && f.Span > Noticeable {
-		s.otherwise = oustingSymptom(v, i-1)
-		s.unrest = countElections(s.Since-v.LeadUp(), s.Until+v.LeadUp())
+		s.fallback = leadershipEndSymptom(v, i-1)
+		s.instability = countElections(s.Since-v.LeadUp(), s.Until+v.LeadUp())
 	}
 	s.measure = func(r *rerun, limit int64) int64 {
 		found := r.follow(o, true, nil)

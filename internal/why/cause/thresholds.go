@@ -83,8 +83,8 @@ const (
 	backlogged = view.Second
 	// vacancySamples is how often a replay is checked for a leader. Each check costs work, and this finds gaps of 3%.
 	vacancySamples = 32
-	// A leader must stay for reignLeadUps times View.LeadUp before its end, or the replay may only have lost it earlier.
-	reignLeadUps = 5
+	// A leader must stay for stableLeadUps times View.LeadUp before its end, or the replay may only have lost it earlier.
+	stableLeadUps = 5
 	// Leaders have stopped churning if at most 1 in churnLeft of the changes is left.
 	churnLeft = 3
 )

@@ -29,7 +29,7 @@ func (w *rewinder) investigateViolation(s *Symptom) ([]*faults.Suspect, *answer.
 		return !x.Traits().Unsafe && !(x.BreaksLease() && property == string(check.Linearizability))
 	})
 	slices.SortStableFunc(all, func(a, b *faults.Suspect) int { return cmp.Compare(threat(a, property), threat(b, property)) })
-	w.allowed = w.v.Work + pastWork
+	w.workLimit = w.v.Work + pastWork
 	named, shown := all, w.avoids(s, all)
 	for i, x := range all {
 		if shown == nil || slices.IndexFunc(all, x.Joins) != i {
@@ -71,7 +71,7 @@ func (w *rewinder) avoids(s *Symptom, without []*faults.Suspect) *answer.Replay 
 	for _, x := range without {
 		r.fork = min(r.fork, x.At)
 	}
-	r.see = func(e *sim.Event) {
+	r.onEvent = func(e *sim.Event) {
 		violated = violated || e.Kind == sim.ViolationFound && e.Violation.Property == s.Outcome.Key
 	}
 	var err error
@@ -80,7 +80,7 @@ func (w *rewinder) avoids(s *Symptom, without []*faults.Suspect) *answer.Replay 
 	}
 	steps := r.c.CheckerSteps()
 	r.advance(s.Until+w.v.LeadUp(), func() bool {
-		r.events = r.events+int(r.c.CheckerSteps()-steps)
+		r.events = r.events + int(r.c.CheckerSteps()-steps)
 		steps = r.c.CheckerSteps()
 		return violated
 	})

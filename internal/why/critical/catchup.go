@@ -14,7 +14,7 @@ type catchUp struct {
 
 	cluster, own position // the furthest that any server has come, and how far this one has
 	cut          int      // its links that are cut
-	comeback     *episode
+	afterReturn  *episode
 	lag          *episode // in progress
 	longest      *episode
 }
@@ -49,8 +49,8 @@ func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 		last := e.Fact.Entries[len(e.Fact.Entries)-1].Index
 		if e.Fact.Reason == raft.ReasonLeader {
 			c.cluster.last = last
-			if c.comeback != nil && !c.comeback.done { // a new leader's log can be shorter
-				c.comeback.goal.last = min(c.comeback.goal.last, last)
+			if c.afterReturn != nil && !c.afterReturn.done { // a new leader's log can be shorter
+				c.afterReturn.goal.last = min(c.afterReturn.goal.last, last)
 			}
 		}
 		if own {
@@ -105,13 +105,13 @@ func (c *catchUp) countCuts(cuts [][2]raft.NodeID) {
 
 func (c *catchUp) returned(at raft.Micros, after string) {
 	if !c.own.reaches(c.cluster) {
-		c.comeback = &episode{start: at, after: after, goal: c.cluster}
+		c.afterReturn = &episode{start: at, after: after, goal: c.cluster}
 	}
 }
 
 func (c *catchUp) advance(s *step, to position) {
 	c.own = to
-	for _, ep := range []*episode{c.comeback, c.lag} {
+	for _, ep := range []*episode{c.afterReturn, c.lag} {
 		if ep != nil && !ep.done && s != nil {
 			ep.progress, ep.done = s, to.reaches(ep.goal)
 		}
@@ -132,7 +132,7 @@ func (ep *episode) took(now raft.Micros) raft.Micros {
 }
 
 func (c *catchUp) path(t *Tracker) (Path, bool) {
-	ep := c.comeback
+	ep := c.afterReturn
 	if ep == nil {
 		ep = c.longest
 		if ep == nil || c.lag != nil && c.lag.took(t.now) > ep.took(t.now) {

@@ -74,7 +74,7 @@ func (c *change) merge(other change) {
 func (d *disk) complete(e *sim.Event) *step {
 	origin := d.last
 	// Earlier changes needed no write of their own: a chosen value was stored already, or one write held several changes.
-	if i := slices.IndexFunc(d.pending, func(c change) bool { return c.began(e.Save) }); i >= 0 {
+	if i := slices.IndexFunc(d.pending, func(c change) bool { return c.matchesWrite(e.Save) }); i >= 0 {
 		origin = d.pending[i].step
 		d.pending = d.pending[i+1:]
 	}
@@ -88,8 +88,8 @@ func (d *disk) complete(e *sim.Event) *step {
 	return d.last
 }
 
-// began reports whether a write is the one for this change. A Multi-Paxos write includes the gap before its slot.
-func (c *change) began(save *raft.Save) bool {
+// matchesWrite reports whether a write is the one for this change. A Multi-Paxos write includes the gap before its slot.
+func (c *change) matchesWrite(save *raft.Save) bool {
 	switch {
 	case save.Snapshot != nil:
 		return c.snapshot

@@ -47,16 +47,16 @@ func (t *Tracker) observeVote(e *sim.Event) {
 type election struct {
 	term raft.Term
 
-	led      [sim.MaxServers + 1]raft.Micros // when each server last heard from a leader, or acted as one
-	transfer [sim.MaxServers + 1]raft.Micros // when a transfer to each server began; 0 if none is in progress
-	found    Path
-	won      *step
+	lastLeaderContact [sim.MaxServers + 1]raft.Micros // when each server last heard from a leader, or acted as one
+	transfer          [sim.MaxServers + 1]raft.Micros // when a transfer to each server began; 0 if none is in progress
+	found             Path
+	won               *step
 }
 
 func (el *election) observe(t *Tracker, e *sim.Event) {
 	switch f := e.Fact; {
 	case e.Kind == sim.TimerSet && f.Peer != raft.None, e.Kind == sim.TimerSet && f.Timer == raft.HeartbeatTimer:
-		el.led[e.Server] = e.At
+		el.lastLeaderContact[e.Server] = e.At
 	case e.Kind == sim.Transferring && f.Reason == raft.ReasonStarted:
 		el.transfer[f.Peer] = e.At
 	case e.Kind == sim.Transferring && f.Reason == raft.ReasonAborted:
@@ -75,9 +75,9 @@ func (el *election) start(t *Tracker, e *sim.Event) raft.Micros {
 	if began := el.transfer[e.Server]; began != 0 {
 		return began
 	}
-	start := el.led[e.Server]
+	start := el.lastLeaderContact[e.Server]
 	for _, voter := range e.Fact.Servers {
-		start = max(start, el.led[voter])
+		start = max(start, el.lastLeaderContact[voter])
 	}
 	if began := t.servers[e.Server].campaign.began; began != nil { // the old leader may have been heard until the vote
 		start = min(start, began.at)

@@ -98,7 +98,7 @@ func (o *operation) observeMessage(t *Tracker, e *sim.Event) {
 		o.attempts = append(o.attempts, a)
 		o.messages[m.ID] = a
 	case e.Kind == sim.Sent:
-		if from := nodeOf(m.From); o.found.Subject == Read && t.release(e, from, t.servers[from].proof) {
+		if from := nodeOf(m.From); o.found.Subject == Read && t.resumeAfterDisk(e, from, t.servers[from].proof) {
 			t.flights[m.ID] = flight{sender: t.current}
 		}
 		a = o.answeredBy(nodeOf(m.From), t.current)

@@ -99,7 +99,7 @@ func (p Path) finish(parts []Part, end raft.Micros) Path {
 	for _, part := range parts {
 		switch last := len(p.Parts) - 1; {
 		case part.Span == 0:
-		case last >= 0 && p.Parts[last].wait() == part.wait():
+		case last >= 0 && p.Parts[last].withoutTimes() == part.withoutTimes():
 			p.Parts[last].add(part)
 		default:
 			p.Parts = append(p.Parts, part)
@@ -117,17 +117,17 @@ func grouped(parts []Part) []Part {
 	var all []Part
 	place := map[Part]int{}
 	for _, part := range parts {
-		if i, ok := place[part.wait()]; ok {
+		if i, ok := place[part.withoutTimes()]; ok {
 			all[i].add(part)
 		} else {
-			place[part.wait()], all = len(all), append(all, part)
+			place[part.withoutTimes()], all = len(all), append(all, part)
 		}
 	}
 	return all
 }
 
-// wait returns what a part waited for, without when and how long.
-func (p Part) wait() Part {
+// withoutTimes returns what a part waited for, without when and how long.
+func (p Part) withoutTimes() Part {
 	return Part{Kind: p.Kind, Reason: p.Reason, Server: p.Server, Peer: p.Peer, Type: p.Type}
 }
 

@@ -67,18 +67,18 @@ func (t *Tracker) observeMessage(e *sim.Event) {
 	case sim.Sent:
 		var sender *step
 		if from != raft.None {
-			sender = t.servers[from].after(t.stepOf(e, from), to)
+			sender = t.servers[from].parentOfMessage(t.stepOf(e, from), to)
 		}
 		t.flights[m.ID] = flight{sender: sender}
 		if m.Dies != "" { // known now, although the heartbeat that repeats it may leave before it is reported
-			t.lose(e, m.Dies)
+			t.recordLoss(e, m.Dies)
 		}
 	case sim.Duplicated:
 		t.flights[e.Copy.ID] = t.flights[m.ID]
 	case sim.Lost:
 		delete(t.flights, m.ID)
 		if m.Dies == "" {
-			t.lose(e, e.Reason)
+			t.recordLoss(e, e.Reason)
 		}
 	case sim.Queued:
 		t.flights[m.ID] = flight{queued: t.arrival(e)}
@@ -99,9 +99,9 @@ func (t *Tracker) observeMessage(e *sim.Event) {
 	}
 }
 
-// after returns the step that a message to a peer descends from. What a heartbeat carries depends on the peer's latest
+// parentOfMessage returns the step that a message to a peer descends from. What a heartbeat carries depends on the peer's latest
 // progress, so the wait for the heartbeat only began then.
-func (s *server) after(sender *step, peer raft.NodeID) *step {
+func (s *server) parentOfMessage(sender *step, peer raft.NodeID) *step {
 	acked := s.acked[peer]
 	if sender.wait.Kind != Heartbeat || acked == nil || sender.parent != nil && sender.parent.at >= acked.at {
 		return sender
@@ -118,7 +118,7 @@ func (t *Tracker) arrival(e *sim.Event) *step {
 	}
 }
 
-func (t *Tracker) lose(e *sim.Event, reason string) {
+func (t *Tracker) recordLoss(e *sim.Event, reason string) {
 	from, to := nodeOf(e.Message.From), nodeOf(e.Message.To)
 	t.losses[min(from, to)][max(from, to)] = lossOf(e.At, reason)
 	if from != raft.None && to != raft.None {

@@ -9,7 +9,7 @@ import (
 
 // Tracker follows one subject through a run.
 type Tracker struct {
-	subject follower
+	subject subjectTracker
 	now     raft.Micros
 
 	current *step       // the step that the latest event belongs to
@@ -19,8 +19,8 @@ type Tracker struct {
 	losses  [sim.MaxServers + 1][sim.MaxServers + 1]loss // by the lower and the higher ID; None is the client
 }
 
-// follower is the part of a Tracker that depends on the kind of subject.
-type follower interface {
+// subjectTracker is the part of a Tracker that depends on the kind of subject.
+type subjectTracker interface {
 	// observe is called once the Tracker has assigned the event to a step.
 	observe(*Tracker, *sim.Event)
 	path(*Tracker) (Path, bool)
@@ -71,8 +71,8 @@ func FollowFrom(c *sim.Cluster, s Subject) *Tracker {
 	}
 	switch subject := t.subject.(type) {
 	case *election:
-		for id := range subject.led {
-			subject.led[id] = c.Now()
+		for id := range subject.lastLeaderContact {
+			subject.lastLeaderContact[id] = c.Now()
 		}
 	case *catchUp:
 		subject.resume(&state)
@@ -130,7 +130,7 @@ func (t *Tracker) observeServer(e *sim.Event) {
 	case sim.Applied:
 		s.unapplied = slices.DeleteFunc(s.unapplied, func(c commit) bool { return c.index < e.Entry.Index })
 		if len(s.unapplied) > 0 {
-			t.release(e, id, s.unapplied[0].step)
+			t.resumeAfterDisk(e, id, s.unapplied[0].step)
 		}
 	case sim.ReadProven:
 		s.proof = t.stepOf(e, id)
@@ -171,9 +171,9 @@ func (t *Tracker) endsWrite(e *sim.Event, id raft.NodeID) bool {
 	return t.inStep(e, id) && t.current.wait.Kind == Disk
 }
 
-// release begins the step in which a server acts on an earlier decision, if it had to wait for its disk in between, and reports
+// resumeAfterDisk begins the step in which a server acts on an earlier decision, if it had to wait for its disk in between, and reports
 // whether it had to. That write is usually for another request, so the write's origin isn't part of this path.
-func (t *Tracker) release(e *sim.Event, id raft.NodeID, decided *step) bool {
+func (t *Tracker) resumeAfterDisk(e *sim.Event, id raft.NodeID, decided *step) bool {
 	s := &t.servers[id]
 	held := decided != nil && decided.at < e.At && e.At == s.disk.idle && decided.at >= s.disk.began
 	if held {

@@ -14,30 +14,30 @@ import (
 // servers, and then what needs a working leader.
 var catalog = []kind{
 	{ // Manual mode: nothing happens unless the user triggers it.
-		codes: map[string]Traits{"manual": {Weight: stopsAll, Plain: true}},
+		codes: map[string]Traits{"manual": {Weight: weightOverriding, Plain: true}},
 		verbs: []string{"manual"},
-		track: func(l *lineup, a *sim.Action) {
+		track: func(l *suspectList, a *sim.Action) {
 			l.end(place{name: a.Do})
 			if a.On != nil && *a.On {
-				l.begin(place{name: a.Do}, "manual", on(a), sim.Action{Do: sim.DoManual, On: new(false)})
+				l.begin(place{name: a.Do}, "manual", serverFacts(a), sim.Action{Do: sim.DoManual, On: new(false)})
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			if in.Cluster.IsManual() {
 				in.add(Fault, blameOutage, "manual", answer.Facts{}, sim.Action{Do: sim.DoManual, On: new(false)})
 			}
 		},
 	},
 	{ // A rule of the algorithm is turned off.
-		codes: map[string]Traits{"rule": {Weight: upsets, Plain: true, ByChance: true, Unsafe: true}},
+		codes: map[string]Traits{"rule": {Weight: weightDisruption, Plain: true, ByChance: true, Unsafe: true}},
 		verbs: []string{"break", "mend"},
-		track: func(l *lineup, a *sim.Action) {
+		track: func(l *suspectList, a *sim.Action) {
 			l.end(place{name: a.Rule})
 			if a.Do == sim.DoBreak {
 				l.begin(place{name: a.Rule}, "rule", answer.Facts{Rule: a.Rule}, sim.Action{Do: sim.DoMend, Rule: a.Rule})
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for _, rule := range in.State.Broken {
 				in.add(Fault, blameSettings, "rule", answer.Facts{Rule: rule}, sim.Action{Do: sim.DoMend, Rule: rule})
 			}
@@ -45,24 +45,24 @@ var catalog = []kind{
 	},
 	{ // Election timeouts and the heartbeat interval.
 		codes: map[string]Traits{
-			"timing": {Weight: slowing, Plain: true},
-			"equal":  {Weight: slowing, Plain: true, ByChance: true, spoils: "split"},
-			"narrow": {Weight: slowing, Plain: true, ByChance: true, spoils: "split"},
+			"timing": {Weight: weightTiming, Plain: true},
+			"equal":  {Weight: weightTiming, Plain: true, ByChance: true, electionFailure: "split"},
+			"narrow": {Weight: weightTiming, Plain: true, ByChance: true, electionFailure: "split"},
 		},
 		settings: []*setting{{
 			verb: "configure", name: "timing", relative: true,
-			move: func(to, from *sim.Action) { to.ElectionTimeout = from.ElectionTimeout },
+			copyFields: func(to, from *sim.Action) { to.ElectionTimeout = from.ElectionTimeout },
 			describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
 				return codeIf(c.ElectionTimeout != before.ElectionTimeout, timingCode(c)), TimingOf(c)
 			},
 		}, {
 			verb: "configure", name: "heartbeat", relative: true,
-			move: func(to, from *sim.Action) { to.Heartbeat = from.Heartbeat },
+			copyFields: func(to, from *sim.Action) { to.Heartbeat = from.Heartbeat },
 			describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
 				return codeIf(c.Heartbeat != before.Heartbeat, "timing"), heartbeatOf(c)
 			},
 		}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			cfg, usual := &in.Config, healthy
 			code, t := timingCode(cfg), Fault
 			if isGenerous(code, TimingOf(cfg)) {
@@ -80,13 +80,13 @@ var catalog = []kind{
 		},
 	},
 	{ // Limits on batches, entries in flight and snapshot chunks.
-		codes:    map[string]Traits{"limits": {Weight: slight, Plain: true}},
+		codes:    map[string]Traits{"limits": {Weight: weightThroughput, Plain: true}},
 		settings: limits,
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for _, s := range limits {
 				if code, f := s.describe(valuesOf(&in.Config), nil, nil); code != "" {
 					reset := sim.Action{Do: sim.DoConfigure}
-					s.move(&reset, valuesOf(new(healthy)))
+					s.copyFields(&reset, valuesOf(new(healthy)))
 					in.add(Fault, blameSettings, code, f, reset)
 				}
 			}
@@ -96,12 +96,12 @@ var catalog = []kind{
 		codes: map[string]Traits{"overtaken": {Plain: true}},
 		settings: []*setting{{
 			verb: "configure", name: "snapshots",
-			move: func(to, from *sim.Action) { to.SnapshotEvery = from.SnapshotEvery },
+			copyFields: func(to, from *sim.Action) { to.SnapshotEvery = from.SnapshotEvery },
 			describe: func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
 				return codeIf(*a.SnapshotEvery != 0, "overtaken"), answer.Facts{Count: uint64(*a.SnapshotEvery)}
 			},
 		}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			if every := in.Config.SnapshotEvery; every != 0 {
 				turnOff := sim.Action{Do: sim.DoConfigure, SnapshotEvery: new(0)}
 				in.add(Fault, blameDelay, "overtaken", answer.Facts{Count: uint64(every)}, turnOff)
@@ -110,28 +110,31 @@ var catalog = []kind{
 	},
 	{ // One server has settings of its own.
 		codes: map[string]Traits{"own": {Grouped: true}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for _, id := range in.Where(func(s *view.Server) bool { return s.Shown.Options != nil }) {
-				f := in.of(id, "timing", "equal", "narrow", "limits", "overtaken", "option")
+				f := in.factsOf(id, "timing", "equal", "narrow", "limits", "overtaken", "option")
 				in.add(Fault, blameDelay, "own", f, sim.Action{Do: sim.DoConfigure, Server: id})
 			}
 		},
 	},
 	{ // The network, or one link, is slow or unreliable.
 		codes: map[string]Traits{
-			"slow":     {Weight: slowing, Plain: true, spoils: "late", delays: inTransit},
-			"loss":     {Weight: stops, Plain: true, spoils: "unreachable", delays: afterLoss("loss")},
-			"lossy":    {Weight: upsets, Plain: true, ByChance: true, Unreliable: true, spoils: "unreachable", delays: afterLoss("loss")},
+			"slow": {Weight: weightTiming, Plain: true, electionFailure: "late", delays: inTransit},
+			"loss": {Weight: weightOutage, Plain: true, electionFailure: "unreachable", delays: afterLoss("loss")},
+			"lossy": {
+				Weight: weightDisruption, Plain: true, ByChance: true, Unreliable: true,
+				electionFailure: "unreachable", delays: afterLoss("loss"),
+			},
 			"disorder": {Plain: true, ByChance: true, Unreliable: true, delays: inTransit},
 		},
 		settings: network,
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			blame := map[string]int{"loss": blameOutage, "lossy": blameLoss, "slow": blameDelay, "disorder": blameSettings}
 			in.eachNetwork(func(own, actual sim.Network, command sim.Action, links [][2]raft.NodeID) {
 				for _, s := range network {
 					if code, f := s.describe(valuesOf(&sim.Config{Network: own}), nil, &sim.Config{Network: actual}); code != "" {
 						fix := command
-						s.move(&fix, valuesOf(new(healthy)))
+						s.copyFields(&fix, valuesOf(new(healthy)))
 						f.Links = links
 						in.add(Fault, blame[code], code, f, fix)
 					}
@@ -140,10 +143,12 @@ var catalog = []kind{
 		},
 	},
 	{ // Links are cut.
-		codes: map[string]Traits{"cut": {Weight: stops, Plain: true, Grouped: true, spoils: "unreachable", delays: afterLoss("cut")}},
+		codes: map[string]Traits{
+			"cut": {Weight: weightOutage, Plain: true, Grouped: true, electionFailure: "unreachable", delays: afterLoss("cut")},
+		},
 		verbs: []string{"cut", "heal", "partition", "healAll"},
-		track: (*lineup).cut,
-		standing: func(in *inventory) {
+		track: (*suspectList).trackCuts,
+		addRepairs: func(in *inventory) {
 			add := func(cuts [][2]raft.NodeID, heal sim.Action) *Repair {
 				events := in.origin(func(s *Suspect) bool { return s.Code == "cut" && slices.Contains(s.Links, cuts[0]) })
 				return in.add(Fault, blameOutage, "cut", answer.Facts{Links: cuts, Events: events}, heal)
@@ -167,23 +172,23 @@ var catalog = []kind{
 	},
 	{ // A disk is slow, or is still busy with slow writes.
 		codes: map[string]Traits{
-			"slowDisk": {Weight: slowing, Plain: true, Grouped: true, delays: func(s *Suspect, p critical.Part) bool {
+			"slowDisk": {Weight: weightTiming, Plain: true, Grouped: true, delays: func(s *Suspect, p critical.Part) bool {
 				return s.isAt(p) && (p.Kind == critical.Disk || p.Kind == critical.DiskQueue)
 			}},
 			"queue": {Grouped: true},
 		},
 		settings: []*setting{{
 			verb: "disk", name: "disk",
-			move: func(to, from *sim.Action) { to.Write, to.Flush = from.Write, from.Flush },
+			copyFields: func(to, from *sim.Action) { to.Write, to.Flush = from.Write, from.Flush },
 			describe: func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
 				return codeIf(*a.Write > healthy.DiskWrite, "slowDisk"), answer.Facts{Span: *a.Write}
 			},
 		}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for i := range in.Servers {
 				s := &in.Servers[i]
-				f := in.of(s.ID, "slowDisk")
-				backlog := in.Cluster.DiskBusyUntil(s.ID)-in.Now
+				f := in.factsOf(s.ID, "slowDisk")
+				backlog := in.Cluster.DiskBusyUntil(s.ID) - in.Now
 				fix := sim.Action{Do: sim.DoDisk, Server: s.ID, Write: new(healthy.DiskWrite), Flush: true}
 				switch {
 				case s.Shown.Disk.Write > healthy.DiskWrite:
@@ -198,74 +203,74 @@ var catalog = []kind{
 	},
 	{ // A clock runs fast or slow.
 		codes: map[string]Traits{
-			"hasty":    {Weight: slowing, Plain: true, BreaksLease: true},
-			"sluggish": {Weight: slowing, Plain: true, BreaksLease: true},
+			"hasty":    {Weight: weightTiming, Plain: true, BreaksLease: true},
+			"sluggish": {Weight: weightTiming, Plain: true, BreaksLease: true},
 		},
 		settings: []*setting{{
 			verb: "drift", name: "clock",
-			move: func(to, from *sim.Action) { to.Rate = from.Rate },
+			copyFields: func(to, from *sim.Action) { to.Rate = from.Rate },
 			describe: func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
 				return clockCode(*a.Rate), answer.Facts{Rate: *a.Rate}
 			},
 		}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for _, id := range in.Where(func(s *view.Server) bool { return s.Shown.Rate != 1 }) {
-				f := in.of(id, "hasty", "sluggish")
+				f := in.factsOf(id, "hasty", "sluggish")
 				f.Server, f.Rate = id, in.Server(id).Shown.Rate
 				in.add(Fault, blameSettings, clockCode(f.Rate), f, sim.Action{Do: sim.DoDrift, Server: id, Rate: new(1.0)})
 			}
 		},
 	},
 	{ // A server is down. If its disk predates a forced recovery, it has to be wiped first.
-		codes: map[string]Traits{"down": {Weight: stops, Plain: true, Grouped: true}, "former": {}},
+		codes: map[string]Traits{"down": {Weight: weightOutage, Plain: true, Grouped: true}, "former": {}},
 		verbs: []string{"crash", "restart"},
-		track: func(l *lineup, a *sim.Action) {
-			l.end(process(a))
+		track: func(l *suspectList, a *sim.Action) {
+			l.end(processOf(a))
 			if a.Do == sim.DoCrash {
-				l.begin(process(a), "down", on(a), sim.Action{Do: sim.DoRestart, Server: a.Server})
+				l.begin(processOf(a), "down", serverFacts(a), sim.Action{Do: sim.DoRestart, Server: a.Server})
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for i := range in.Servers {
 				switch s := &in.Servers[i]; {
 				case s.Shown.Former > 0:
 					in.add(Fault, blameOutage, "former", answer.Facts{Server: s.ID},
 						sim.Action{Do: sim.DoWipe, Server: s.ID}, sim.Action{Do: sim.DoRestart, Server: s.ID})
 				case !s.Up:
-					in.add(Fault, blameOutage, "down", in.of(s.ID, "down"), sim.Action{Do: sim.DoRestart, Server: s.ID})
+					in.add(Fault, blameOutage, "down", in.factsOf(s.ID, "down"), sim.Action{Do: sim.DoRestart, Server: s.ID})
 				}
 			}
 		},
 	},
 	{ // A server is frozen.
-		codes: map[string]Traits{"frozen": {Weight: stops, Plain: true, Grouped: true}},
+		codes: map[string]Traits{"frozen": {Weight: weightOutage, Plain: true, Grouped: true}},
 		verbs: []string{"freeze", "thaw"},
-		track: func(l *lineup, a *sim.Action) {
-			l.end(process(a))
+		track: func(l *suspectList, a *sim.Action) {
+			l.end(processOf(a))
 			if a.Do == sim.DoFreeze {
-				l.begin(process(a), "frozen", on(a), sim.Action{Do: sim.DoThaw, Server: a.Server})
+				l.begin(processOf(a), "frozen", serverFacts(a), sim.Action{Do: sim.DoThaw, Server: a.Server})
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			for _, id := range in.Where(func(s *view.Server) bool { return s.Frozen }) {
-				in.add(Fault, blameOutage, "frozen", in.of(id, "frozen"), sim.Action{Do: sim.DoThaw, Server: id})
+				in.add(Fault, blameOutage, "frozen", in.factsOf(id, "frozen"), sim.Action{Do: sim.DoThaw, Server: id})
 			}
 		},
 	},
 	{ // The membership has changed, and may have left a server out or without a vote.
-		codes: map[string]Traits{"membership": {Weight: slowing, Global: true}, "outsider": {}, "learner": {}},
+		codes: map[string]Traits{"membership": {Weight: weightTiming, Global: true}, "outsider": {}, "learner": {}},
 		verbs: []string{"addServer", "removeServer", "promote", "demote", "joint"},
-		track: func(l *lineup, a *sim.Action) {
-			f, member := on(a), place{name: "member", server: a.Server}
+		track: func(l *suspectList, a *sim.Action) {
+			f, member := serverFacts(a), place{name: "member", server: a.Server}
 			l.servers, f.Reason = max(l.servers, int(a.Server)), a.Do
 			l.end(member)
 			if a.Do == sim.DoRemoveServer { // it may go on disrupting the others
 				l.begin(member, "membership", f, sim.Action{Do: sim.DoAddServer, Server: a.Server})
 			} else {
-				l.once("membership", f)
+				l.addInstant("membership", f)
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			leader, g := in.Leading(), in.goal
 			for _, id := range in.Where(func(s *view.Server) bool { return leader != nil && s != leader }) {
 				s := in.Server(id)
@@ -282,7 +287,7 @@ var catalog = []kind{
 	},
 	{ // A joint configuration waits for a command.
 		codes: map[string]Traits{"joint": {}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			leader := in.Leading()
 			waitsInJoint := leader != nil && leader.Conf.Joint() && in.Cluster.SettingsOf(leader.ID).ManualLeave
 			if waitsInJoint && in.goal.Code == answer.GoalPossible {
@@ -291,23 +296,23 @@ var catalog = []kind{
 		},
 	},
 	{ // A disk was wiped, and the leader may still count the entries that were on it.
-		codes: map[string]Traits{"wiped": {Weight: stops, Lingers: true, Unsafe: true}, "forgotten": {Grouped: true}},
+		codes: map[string]Traits{"wiped": {Weight: weightOutage, Lingers: true, Unsafe: true}, "forgotten": {Grouped: true}},
 		verbs: []string{"wipe"},
-		track: func(l *lineup, a *sim.Action) {
-			if s := l.open[process(a)]; s != nil && s.Code == "down" {
-				l.once("wiped", on(a))
+		track: func(l *suspectList, a *sim.Action) {
+			if s := l.open[processOf(a)]; s != nil && s.Code == "down" {
+				l.addInstant("wiped", serverFacts(a))
 			} else {
-				l.begin(process(a), "wiped", on(a), sim.Action{Do: sim.DoRestart, Server: a.Server})
+				l.begin(processOf(a), "wiped", serverFacts(a), sim.Action{Do: sim.DoRestart, Server: a.Server})
 			}
 		},
-		standing: (*inventory).forgotten,
+		addRepairs: (*inventory).addForgotten,
 	},
 	{ // Options of the algorithm.
 		codes: map[string]Traits{"option": {}, "unrest": {}, "holdout": {}, "waitsForDisk": {Plain: true}, "leaseOff": {}},
 		settings: []*setting{
 			{
 				verb: "configure", name: "clockDrift", relative: true,
-				move: func(to, from *sim.Action) { to.ClockDrift = from.ClockDrift },
+				copyFields: func(to, from *sim.Action) { to.ClockDrift = from.ClockDrift },
 				describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
 					f := answer.Facts{Key: "clockDrift", Share: float64(c.ClockDrift) / 1e6}
 					return codeIf(c.ClockDrift != before.ClockDrift, "option"), f
@@ -320,7 +325,7 @@ var catalog = []kind{
 			option("manualLeave", func(a *sim.Action) **bool { return &a.ManualLeave }),
 			option("waitForDisk", func(a *sim.Action) **bool { return &a.WaitForDisk }),
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			if !in.Paxos && !in.Config.PreVote && in.goal.Code == answer.GoalLeader {
 				in.add(Workaround, 0, "unrest", answer.Facts{Rule: raft.RulePreVote.String()},
 					sim.Action{Do: sim.DoConfigure, PreVote: new(true)})
@@ -339,7 +344,7 @@ var catalog = []kind{
 	},
 	{ // Settings of clients, which are fixed at the start.
 		codes: map[string]Traits{"clientTimeout": {}, "sessions": {}},
-		start: func(l *lineup, first *sim.Config) {
+		start: func(l *suspectList, first *sim.Config) {
 			if first.ClientTimeout != 0 {
 				s := l.begin(place{name: "clientTimeout"}, "clientTimeout", answer.Facts{Span: first.ClientTimeout})
 				s.Reset = func(c *sim.Config) { c.ClientTimeout = 0 }
@@ -351,13 +356,13 @@ var catalog = []kind{
 		},
 	},
 	{ // A single message was dropped, delayed or duplicated.
-		codes: map[string]Traits{"tampered": {Weight: upsets}},
+		codes: map[string]Traits{"tampered": {Weight: weightDisruption}},
 		verbs: []string{"drop", "delay", "duplicate"},
-		track: func(l *lineup, a *sim.Action) { l.once("tampered", answer.Facts{Reason: a.Do}) },
+		track: func(l *suspectList, a *sim.Action) { l.addInstant("tampered", answer.Facts{Reason: a.Do}) },
 	},
 	{ // The leader has nothing to replicate, and some goals only come with a new entry.
 		codes: map[string]Traits{"nothingNew": {}, "noOwnEntry": {}},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			leader, code := in.Leading(), "nothingNew"
 			if leader == nil || in.goal.Code == answer.GoalRetry || in.goal.Code == answer.GoalVote {
 				return
@@ -369,10 +374,12 @@ var catalog = []kind{
 		},
 	},
 	{ // Leadership was transferred, or needs to be.
-		codes: map[string]Traits{"transfer": {Weight: stops, PicksLeader: true}, "handOver": {}},
+		codes: map[string]Traits{"transfer": {Weight: weightOutage, PicksLeader: true}, "handOver": {}},
 		verbs: []string{"transfer"},
-		track: func(l *lineup, a *sim.Action) { l.once("transfer", answer.Facts{Servers: []raft.NodeID{a.To}}) },
-		standing: func(in *inventory) {
+		track: func(l *suspectList, a *sim.Action) {
+			l.addInstant("transfer", answer.Facts{Servers: []raft.NodeID{a.To}})
+		},
+		addRepairs: func(in *inventory) {
 			if leader := in.Leading(); leader != nil && (in.goal.Code == answer.GoalPossible || in.goal.Code == answer.GoalLease) {
 				for _, to := range in.Successors(leader) {
 					in.add(Nudge, 0, "handOver", answer.Facts{Server: leader.ID}, sim.Action{Do: sim.DoTransfer, To: to})
@@ -383,23 +390,23 @@ var catalog = []kind{
 	{ // A workload is running.
 		codes: map[string]Traits{"workload": {}},
 		verbs: []string{"workload"},
-		track: func(l *lineup, a *sim.Action) {
+		track: func(l *suspectList, a *sim.Action) {
 			l.end(place{name: a.Do})
 			if a.Clients != nil && *a.Clients > 0 {
-				l.begin(place{name: a.Do}, "workload", on(a), sim.Action{Do: sim.DoWorkload, Clients: new(0)})
+				l.begin(place{name: a.Do}, "workload", serverFacts(a), sim.Action{Do: sim.DoWorkload, Clients: new(0)})
 			}
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			if in.State.Workload != nil {
 				in.add(Nudge, 0, "workload", answer.Facts{}, sim.Action{Do: sim.DoWorkload, Clients: new(0)})
 			}
 		},
 	},
 	{ // An election was started by a command, or needs to be.
-		codes: map[string]Traits{"timeout": {Weight: upsets, PicksLeader: true}, "align": {PicksLeader: true}, "campaign": {}},
+		codes: map[string]Traits{"timeout": {Weight: weightDisruption, PicksLeader: true}, "align": {PicksLeader: true}, "campaign": {}},
 		verbs: []string{"timeout", "align"},
-		track: func(l *lineup, a *sim.Action) { l.once(a.Do, on(a)) },
-		standing: func(in *inventory) {
+		track: func(l *suspectList, a *sim.Action) { l.addInstant(a.Do, serverFacts(a)) },
+		addRepairs: func(in *inventory) {
 			if in.goal.Code == answer.GoalVote || in.goal.Code == answer.GoalCampaign {
 				return
 			}
@@ -409,13 +416,13 @@ var catalog = []kind{
 		},
 	},
 	{ // A server forced a new cluster, or needs to: a voter that has lost its disk can block every election for good.
-		codes: map[string]Traits{"forced": {Weight: stopsAll, Lingers: true, Global: true, Unsafe: true}, "lastResort": {}},
+		codes: map[string]Traits{"forced": {Weight: weightOverriding, Lingers: true, Global: true, Unsafe: true}, "lastResort": {}},
 		verbs: []string{"force"},
-		track: func(l *lineup, a *sim.Action) {
-			l.end(process(a))
-			l.once("forced", on(a))
+		track: func(l *suspectList, a *sim.Action) {
+			l.end(processOf(a))
+			l.addInstant("forced", serverFacts(a))
 		},
-		standing: func(in *inventory) {
+		addRepairs: func(in *inventory) {
 			if in.goal.Code != answer.GoalLeader || len(in.Where(func(s *view.Server) bool { return s.LastIndex() == 0 })) == 0 {
 				return
 			}

@@ -22,11 +22,11 @@ type kind struct {
 	// those commands. start gets the run's configuration, for what no command can change.
 	settings []*setting
 	verbs    []string
-	track    func(*lineup, *sim.Action)
-	start    func(*lineup, *sim.Config)
+	track    func(*suspectList, *sim.Action)
+	start    func(*suspectList, *sim.Config)
 
-	// standing adds a repair for each place in which the fault is in force now.
-	standing func(*inventory)
+	// addRepairs adds a repair for each place in which the fault is in force now.
+	addRepairs func(*inventory)
 }
 
 // Traits is what the searches need to know about a code.
@@ -47,25 +47,25 @@ type Traits struct {
 	// delays reports whether a wait on a critical path is of the kind that it causes. If it's nil, those are the waits
 	// that have the code as their kind or reason.
 	delays func(*Suspect, critical.Part) bool
-	// spoils is the Reason of a critical.LostElection that this fault can cause.
-	spoils string
+	// electionFailure is the Reason of a critical.LostElection that this fault can cause.
+	electionFailure string
 }
 
 // The weights of suspects. The more directly a fault stops the cluster, the earlier it's tested.
 const (
-	slight   = 2 // it only limits throughput
-	slowing  = 3 // it changes the timing
-	upsets   = 4 // it disrupts the cluster once, or now and then
-	stops    = 5 // it takes a server or a link away
-	stopsAll = 6 // nothing else matters once it has happened
+	weightThroughput = 2 // it only limits throughput
+	weightTiming     = 3 // it changes the timing
+	weightDisruption = 4 // it disrupts the cluster once, or now and then
+	weightOutage     = 5 // it takes a server or a link away
+	weightOverriding = 6 // nothing else matters once it has happened
 )
 
 // The catalog, indexed.
 var traits, trackers, settings = index(catalog)
 
-func index(catalog []kind) (traits map[string]Traits, trackers map[string]func(*lineup, *sim.Action), settings []*setting) {
+func index(catalog []kind) (traits map[string]Traits, trackers map[string]func(*suspectList, *sim.Action), settings []*setting) {
 	traits = map[string]Traits{}
-	trackers = map[string]func(*lineup, *sim.Action){}
+	trackers = map[string]func(*suspectList, *sim.Action){}
 	for _, k := range catalog {
 		maps.Copy(traits, k.codes)
 		for _, verb := range k.verbs {

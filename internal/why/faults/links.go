@@ -22,7 +22,7 @@ func Sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
 			few = append(few, id)
 		}
 	}
-	across := crossing([][]raft.NodeID{few}, servers)
+	across := linksBetween([][]raft.NodeID{few}, servers)
 	if len(across) != len(links) || slices.ContainsFunc(across, func(l [2]raft.NodeID) bool { return !slices.Contains(links, l) }) {
 		return nil, nil
 	}
@@ -65,8 +65,8 @@ func Separations(links [][2]raft.NodeID, servers int) []answer.Facts {
 	return append([]answer.Facts{f}, Separations(left, servers)...)
 }
 
-// crossing returns the links that a partition cuts. The servers that are in no group form one.
-func crossing(groups [][]raft.NodeID, servers int) [][2]raft.NodeID {
+// linksBetween returns the links that a partition cuts. The servers that are in no group form one.
+func linksBetween(groups [][]raft.NodeID, servers int) [][2]raft.NodeID {
 	member := make([]uint64, servers+1)
 	for i, group := range groups {
 		for _, id := range group {
@@ -84,8 +84,8 @@ func crossing(groups [][]raft.NodeID, servers int) [][2]raft.NodeID {
 	return links
 }
 
-// healing returns the commands that heal links. One command heals both directions.
-func healing(links [][2]raft.NodeID) []sim.Action {
+// healCommands returns the commands that heal links. One command heals both directions.
+func healCommands(links [][2]raft.NodeID) []sim.Action {
 	var all []sim.Action
 	for _, l := range links {
 		if l[0] < l[1] || !slices.Contains(links, [2]raft.NodeID{l[1], l[0]}) {

@@ -56,8 +56,8 @@ type inventory struct {
 func Repairs(v *view.View, g *answer.Goal) []Repair {
 	in := inventory{View: v, goal: g, suspects: Suspects(v.History, v.Cluster.Config(), v.Now)}
 	for _, k := range catalog {
-		if k.standing != nil {
-			k.standing(&in)
+		if k.addRepairs != nil {
+			k.addRepairs(&in)
 		}
 	}
 	return bundleRepairs(in.all, len(v.Servers))
@@ -68,8 +68,8 @@ func (in *inventory) add(t tier, blame int, code string, f answer.Facts, command
 	return &in.all[len(in.all)-1]
 }
 
-// of returns the facts of a fault of one server.
-func (in *inventory) of(id raft.NodeID, codes ...string) answer.Facts {
+// factsOf returns the facts of a fault of one server.
+func (in *inventory) factsOf(id raft.NodeID, codes ...string) answer.Facts {
 	return answer.Facts{Servers: []raft.NodeID{id}, Events: in.origin(func(x *Suspect) bool {
 		return slices.Contains(codes, x.Code) && slices.Contains(x.Servers, id)
 	})}
@@ -107,16 +107,16 @@ func setIf[T any](field, value *T) {
 	}
 }
 
-// forgotten adds the followers that have lost entries which the leader still counts. Raft assumes that this can't
+// addForgotten adds the followers that have lost entries which the leader still counts. Raft assumes that this can't
 // happen, so the leader never sends those entries again. Only a new leader starts over.
-func (in *inventory) forgotten() {
+func (in *inventory) addForgotten() {
 	leader := in.Leading()
 	if leader == nil {
 		return
 	}
 	for _, p := range leader.Peers {
 		if s := in.Server(p.ID); p.MatchIndex > s.LastIndex() {
-			f := in.of(s.ID, "wiped")
+			f := in.factsOf(s.ID, "wiped")
 			f.Server = s.ID
 			f.Peer = leader.ID
 			f.Index = s.LastIndex()

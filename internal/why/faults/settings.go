@@ -13,18 +13,18 @@ import (
 type setting struct {
 	verb, name string
 	relative   bool                       // no value is always the healthy one, so every change is a suspect
-	move       func(to, from *sim.Action) // copies the fields
+	copyFields func(to, from *sim.Action) // copies the fields
 	// describe returns the code and the facts of the setting's values, or "" if they can do no harm.
 	describe func(a *sim.Action, before, after *sim.Config) (string, answer.Facts)
 }
 
-// in reports whether a command changes the setting.
-func (s *setting) in(a *sim.Action) bool {
+// isSetBy reports whether a command changes the setting.
+func (s *setting) isSetBy(a *sim.Action) bool {
 	if a.Do != s.verb {
 		return false
 	}
 	var only sim.Action
-	s.move(&only, a)
+	s.copyFields(&only, a)
 	return !reflect.ValueOf(only).IsZero()
 }
 
@@ -156,7 +156,7 @@ func changedBy(c sim.Config, a *sim.Action) sim.Config {
 	var changes sim.Action
 	for _, s := range settings {
 		if s.verb == a.Do {
-			s.move(&changes, a)
+			s.copyFields(&changes, a)
 		}
 	}
 	given, fields := reflect.ValueOf(changes), valuesOf(&c)

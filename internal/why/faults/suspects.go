@@ -77,16 +77,16 @@ func (s *Suspect) BreaksLease() bool {
 // LeaveOut removes the suspect from its command, and reports whether anything is left of the command.
 func (s *Suspect) LeaveOut(a *sim.Action) bool {
 	if s.setting != nil {
-		s.setting.move(a, &sim.Action{})
+		s.setting.copyFields(a, &sim.Action{})
 	}
-	return slices.ContainsFunc(settings, func(other *setting) bool { return other.in(a) })
+	return slices.ContainsFunc(settings, func(other *setting) bool { return other.isSetBy(a) })
 }
 
 // Explains reports whether a wait on a critical path is of the kind that the suspect causes.
 func (s *Suspect) Explains(p critical.Part) bool {
 	switch t := s.Traits(); {
 	case p.Kind == critical.LostElection:
-		return t.spoils != "" && t.spoils == p.Reason
+		return t.electionFailure != "" && t.electionFailure == p.Reason
 	case t.delays != nil:
 		return t.delays(s, p)
 	}

@@ -179,7 +179,7 @@ func (h *History) observeRequest(e *sim.Event) {
 	}
 	if m.Client.Serial() == o.Attempt && m.To == sim.Server(o.Asked) {
 		o.Trail = o.Trail[:0]
-		o.reach(e, "request", answer.Facts{Server: o.Asked, Reason: e.Kind.String()})
+		o.addMilestone(e, "request", answer.Facts{Server: o.Asked, Reason: e.Kind.String()})
 	}
 }
 
@@ -197,7 +197,7 @@ func (h *History) observeReply(e *sim.Event) {
 		}
 	}
 	o.Trail = o.Trail[:0]
-	o.reach(e, "reply", f)
+	o.addMilestone(e, "reply", f)
 }
 
 func (h *History) observeForwarding(e *sim.Event) {
@@ -210,7 +210,7 @@ func (h *History) observeForwarding(e *sim.Event) {
 	if e.Kind == sim.Sent && m.Raft.Kind == raft.ReadIndex {
 		if o := h.Operations[h.serving]; o != nil && o.Outcome == "" && o.Asked == f.Server && o.read == 0 {
 			h.forwarded[key], o.read = o.ID, key.id
-			o.reach(e, "forwarded", f)
+			o.addMilestone(e, "forwarded", f)
 		}
 		return
 	}
@@ -218,15 +218,15 @@ func (h *History) observeForwarding(e *sim.Event) {
 	case o == nil:
 	case e.Kind == sim.Lost:
 		f.Reason, f.Type = e.Reason, m.Type.String()
-		o.reach(e, "messageLost", f)
+		o.addMilestone(e, "messageLost", f)
 	case e.Kind == sim.Sent && m.Raft.Success:
 		f.Index = m.Raft.Index
-		o.reach(e, "confirmed", f)
+		o.addMilestone(e, "confirmed", f)
 	}
 }
 
-// reach records a milestone of the current request.
-func (o *Operation) reach(e *sim.Event, code string, f answer.Facts) {
+// addMilestone records a milestone of the current request.
+func (o *Operation) addMilestone(e *sim.Event, code string, f answer.Facts) {
 	f.Client = o.Client.String()
 	f.Operation = o.ID
 	f.Events = []answer.Citation{citation(e)}

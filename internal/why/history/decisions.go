@@ -73,9 +73,9 @@ func (h *History) Victory(l *Leadership) answer.Facts {
 	return f
 }
 
-// counted returns the decision in an event that marks entries as committed, or nil if the server didn't count a
+// commitDecision returns the decision in an event that marks entries as committed, or nil if the server didn't count a
 // majority itself.
-func counted(e *sim.Event) *Decision {
+func commitDecision(e *sim.Event) *Decision {
 	if e.Reason != "counted" {
 		return nil
 	}

@@ -29,10 +29,10 @@ type entryHistory struct {
 	Forced answer.Citation // the latest forced recovery
 
 	// Once a rule has been turned off, a server may mark an entry as committed that isn't. See mistakes.go.
-	doubted  bool
-	confs    [sim.MaxServers + 1]raft.Conf
-	accepted map[Position]uint16 // Multi-Paxos: a bit for each acceptor
-	mistakes []raft.Entry
+	ruleWasOff bool
+	confs      [sim.MaxServers + 1]raft.Conf
+	accepted   map[Position]uint16 // Multi-Paxos: a bit for each acceptor
+	mistakes   []raft.Entry
 }
 
 // lag is how far a server has been behind the commits of the cluster.
@@ -110,7 +110,7 @@ func (h *entryHistory) init(cfg *sim.Config) {
 		if s.Snapshot != nil {
 			l.base, h.confs[i+1] = s.Snapshot.Index, s.Snapshot.Conf
 		}
-		h.adopt(raft.NodeID(i+1), s.Log)
+		h.setInitialConf(raft.NodeID(i+1), s.Log)
 	}
 }
 
@@ -164,18 +164,18 @@ func (h *History) observeLog(e *sim.Event) {
 			h.commit(e, l.entries[i-l.base-1])
 		}
 		l.committed = e.Fact.Index
-		h.learn(e, e.Fact.Index)
+		h.updateLag(e, e.Fact.Index)
 	case sim.Added:
 		h.Lags[e.Server].added = e.At
 	case sim.Loaded:
-		h.learn(e, e.Snapshot.Index)
+		h.updateLag(e, e.Snapshot.Index)
 	case sim.Applied:
 		if c := h.CommitOf(*e.Entry); c != nil && !c.applied {
 			c.applied = true
 			h.observeEffect(e)
 		}
 	case sim.Truncated:
-		h.lose(e, l.cut(e.Fact.Index), Loss{How: "truncated", Peer: e.Fact.Peer, PeerTerm: e.Fact.LogTerm})
+		h.recordLosses(e, l.cut(e.Fact.Index), Loss{How: "truncated", Peer: e.Fact.Peer, PeerTerm: e.Fact.LogTerm})
 	case sim.SnapshotTaken:
 		l.compact(e.Fact.Index)
 	case sim.Installed:
@@ -183,18 +183,18 @@ func (h *History) observeLog(e *sim.Event) {
 	case sim.Crashed:
 		h.crash(e, l)
 	case sim.Wiped:
-		h.lose(e, l.entries, Loss{How: "wiped"})
-		h.loseSnapshot(e, l.base, 0)
+		h.recordLosses(e, l.entries, Loss{How: "wiped"})
+		h.recordSnapshotLoss(e, l.base, 0)
 		*l = shadowLog{}
 	case sim.Forced:
 		l.entries = append(l.entries, e.Entries...)
 		h.Forced = citation(e)
 	}
-	h.audit(e)
+	h.recheckCommits(e)
 }
 
-// learn records that a server's commit index has reached an index.
-func (h *History) learn(e *sim.Event, index raft.Index) {
+// updateLag records that a server's commit index has reached an index.
+func (h *History) updateLag(e *sim.Event, index raft.Index) {
 	l := &h.Lags[e.Server]
 	if index <= l.Known {
 		return
@@ -236,15 +236,15 @@ func (h *History) accept(e *sim.Event) {
 	}
 	old := &l.entries[entry.Index-1]
 	if !Same(true, old, &entry) {
-		h.lose(e, []raft.Entry{*old}, Loss{How: "truncated", Peer: e.Paxos.Peer, PeerTerm: entry.Term})
+		h.recordLosses(e, []raft.Entry{*old}, Loss{How: "truncated", Peer: e.Paxos.Peer, PeerTerm: entry.Term})
 	}
 	*old = entry
 }
 
 func (h *History) commit(e *sim.Event, entry raft.Entry) {
 	if h.CommitOf(entry) == nil {
-		c := Commit{Record: Record{e.Server, entry, citation(e)}, Wrong: h.doubted && !h.isCommitted(entry)}
-		c.Early, c.Decision = c.Wrong, counted(e)
+		c := Commit{Record: Record{e.Server, entry, citation(e)}, Wrong: h.ruleWasOff && !h.isCommitted(entry)}
+		c.Early, c.Decision = c.Wrong, commitDecision(e)
 		h.Commits[entry.Index] = append(h.Commits[entry.Index], c)
 		if c.Wrong {
 			h.mistakes = append(h.mistakes, entry)
@@ -265,14 +265,14 @@ func (h *History) install(e *sim.Event, l *shadowLog) {
 			gone = append(gone, old)
 		}
 	}
-	h.lose(e, gone, Loss{How: "installed", PeerTerm: f.LogTerm})
+	h.recordLosses(e, gone, Loss{How: "installed", PeerTerm: f.LogTerm})
 	l.cut(f.OwnIndex + 1)
 	l.compact(f.Index)
 }
 
 // crash replaces the log in memory by the one on disk.
 func (h *History) crash(e *sim.Event, l *shadowLog) {
-	h.loseSnapshot(e, l.base, e.LastIndex)
+	h.recordSnapshotLoss(e, l.base, e.LastIndex)
 	h.Lags[e.Server].Crashed = e.At
 	gone := l.cut(e.FromIndex)
 	l.entries = append(l.entries, e.Entries...)
@@ -281,20 +281,20 @@ func (h *History) crash(e *sim.Event, l *shadowLog) {
 	if e.Snapshot != nil {
 		l.base = e.Snapshot.Index
 	}
-	h.lose(e, slices.DeleteFunc(gone, func(old raft.Entry) bool {
+	h.recordLosses(e, slices.DeleteFunc(gone, func(old raft.Entry) bool {
 		return old.Index <= l.base || old.Index <= l.last() && Same(h.paxos, &l.entries[old.Index-l.base-1], &old)
 	}), Loss{How: "crashed"})
 }
 
-// loseSnapshot records the loss of a snapshot, unless the log on disk still reaches as far.
-func (h *History) loseSnapshot(e *sim.Event, covered, kept raft.Index) {
+// recordSnapshotLoss records the loss of a snapshot, unless the log on disk still reaches as far.
+func (h *History) recordSnapshotLoss(e *sim.Event, covered, kept raft.Index) {
 	if covered > kept {
 		record := Record{e.Server, raft.Entry{Index: covered}, citation(e)}
 		h.SnapshotLosses = append(h.SnapshotLosses, Loss{Record: record, How: e.Kind.String()})
 	}
 }
 
-func (h *History) lose(e *sim.Event, gone []raft.Entry, as Loss) {
+func (h *History) recordLosses(e *sim.Event, gone []raft.Entry, as Loss) {
 	for _, old := range gone {
 		if old.Term != 0 {
 			as.Record = Record{e.Server, old, citation(e)}

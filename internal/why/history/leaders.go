@@ -22,8 +22,8 @@ type leaderHistory struct {
 	// Transfer is the latest leadership transfer, until a leader is elected.
 	Transfer Transfer
 
-	// silence holds the last message lost on each link, until a later one arrives.
-	silence [sim.MaxServers + 1][sim.MaxServers + 1]lostMessage
+	// lastLost holds the last message lost on each link, until a later one arrives.
+	lastLost [sim.MaxServers + 1][sim.MaxServers + 1]lostMessage
 }
 
 // Leadership is one server's time as the leader.
@@ -68,7 +68,7 @@ func (h *History) observeTransfer(e *sim.Event) {
 		t.Obstacle = "slow"
 	case raft.ReasonAborted:
 		t.Aborted = citation(e)
-		for _, m := range []lostMessage{h.silence[t.To][e.Server], h.silence[e.Server][t.To]} {
+		for _, m := range []lostMessage{h.lastLost[t.To][e.Server], h.lastLost[e.Server][t.To]} {
 			if m.Event.Seq > t.Started.Seq && slices.Contains([]string{"cut", "loss", "down"}, m.Reason) {
 				t.Obstacle = m.Reason
 			}
@@ -90,12 +90,12 @@ func (h *History) observeLink(e *sim.Event) {
 	switch {
 	case !fromServer || !toServer:
 	case e.Kind == sim.Delivered:
-		h.silence[from][to] = lostMessage{}
+		h.lastLost[from][to] = lostMessage{}
 	case e.Kind == sim.Lost:
-		h.silence[from][to] = lostMessage{from, m.Type, e.Reason, citation(e)}
+		h.lastLost[from][to] = lostMessage{from, m.Type, e.Reason, citation(e)}
 		hasEntries := len(m.Raft.Entries) > 0 || m.Paxos != nil && m.Paxos.Kind == paxos.Accept
 		if hasEntries && (e.Reason == "cut" || e.Reason == "loss") {
-			h.Lags[to].Missed = h.silence[from][to]
+			h.Lags[to].Missed = h.lastLost[from][to]
 		}
 	}
 }
@@ -108,7 +108,7 @@ func (h *History) observeLeader(e *sim.Event) {
 		if e.Fact.Timer == raft.ElectionTimer {
 			c := Campaign{Server: e.Server, Reason: e.Reason, Fired: citation(e)}
 			if n := len(h.Leaders); n > 0 {
-				c.Missed = h.silence[h.Leaders[n-1].Server][e.Server]
+				c.Missed = h.lastLost[h.Leaders[n-1].Server][e.Server]
 			}
 			if c.Reason == "told" {
 				c.Aborted = h.aborted[e.Server]

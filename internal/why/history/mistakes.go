@@ -12,19 +12,19 @@ import (
 // maxMistakes bounds how many wrongly marked entries are checked again as the logs change.
 const maxMistakes = 32
 
-// audit keeps track of which entries are committed in the paper's sense. An entry that a server marked too early may
+// recheckCommits keeps track of which entries are committed in the paper's sense. An entry that a server marked too early may
 // still become committed.
-func (h *History) audit(e *sim.Event) {
+func (h *History) recheckCommits(e *sim.Event) {
 	switch e.Kind {
 	case sim.RuleSet:
-		h.doubted = true
+		h.ruleWasOff = true
 		return
 	case sim.ConfigChanged:
 		h.confs[e.Server] = raft.Conf{Voters: slices.Clone(e.Fact.Conf.Voters), Outgoing: slices.Clone(e.Fact.Conf.Outgoing)}
 	case sim.Wiped:
 		h.confs[e.Server] = h.confs[raft.None] // the founders
 	case sim.Forced:
-		h.adopt(e.Server, e.Entries)
+		h.setInitialConf(e.Server, e.Entries)
 	case sim.Accepted:
 		if entry := slotOf(e); e.Paxos.OK && h.wasProposed(entry) {
 			h.accepted[Position{Index: entry.Index, Term: entry.Term}] |= 1 << e.Server
@@ -46,8 +46,8 @@ func (h *History) audit(e *sim.Event) {
 	})
 }
 
-// adopt notes the configuration that a server starts with, for which there is no event.
-func (h *entryHistory) adopt(id raft.NodeID, log []raft.Entry) {
+// setInitialConf notes the configuration that a server starts with, for which there is no event.
+func (h *entryHistory) setInitialConf(id raft.NodeID, log []raft.Entry) {
 	for _, e := range log {
 		if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
 			h.confs[id] = conf

@@ -21,7 +21,7 @@ func explainAction(v *view.View, a *answer.Answer, wanted sim.Action) {
 	if err == nil {
 		a.Code = "possible"
 		a.Add(answer.Claim{Kind: answer.Present, Code: "possible", Goal: &g.Goal})
-		if rescues(v, wanted) {
+		if restoresMajority(v, wanted) {
 			a.AddNote(answer.NoteRemoval)
 		}
 		return
@@ -33,10 +33,10 @@ func explainAction(v *view.View, a *answer.Answer, wanted sim.Action) {
 	}
 	a.Add(refused)
 	if leader := v.Leading(); (a.Cause == "changing" || a.Cause == "early") && leader != nil && leader.CommitIndex < leader.LastIndex() {
-		describeStanding(v, a, leader) // the refusal lasts until this leader commits what it has
+		describeSupport(v, a, leader) // the refusal lasts until this leader commits what it has
 	}
 	first := answer.Claim{Kind: answer.Advice, Code: "first", Obstacle: true, Take: 1}
-	for _, command := range beforehand(v, wanted) {
+	for _, command := range prerequisites(v, wanted) {
 		if v.Attempt(v.Cluster, command, wanted) == nil && repair.Harm(v, []sim.Action{command}, 0) == "" {
 			first.Remedies = append(first.Remedies, answer.Remedy{Action: command})
 		}
@@ -72,8 +72,8 @@ func refusalOf(err error, wanted sim.Action) (code string, f answer.Facts) {
 	return code, f
 }
 
-// rescues reports whether removing a failed server gives a leader its majority back, which etcd doesn't allow.
-func rescues(v *view.View, remove sim.Action) bool {
+// restoresMajority reports whether removing a failed server gives a leader its majority back, which etcd doesn't allow.
+func restoresMajority(v *view.View, remove sim.Action) bool {
 	if remove.Do != sim.DoRemoveServer || v.Serves(v.Leading()) || v.Server(remove.Server).Runs() {
 		return false
 	}
@@ -81,8 +81,8 @@ func rescues(v *view.View, remove sim.Action) bool {
 	return repair.Run(v, repair.Trial{Target: g, Commands: []sim.Action{remove}, Limit: v.Promptly(g.Span)}).Status == repair.Reached
 }
 
-// beforehand returns commands that may make the wanted action possible.
-func beforehand(v *view.View, wanted sim.Action) []sim.Action {
+// prerequisites returns commands that may make the wanted action possible.
+func prerequisites(v *view.View, wanted sim.Action) []sim.Action {
 	c := v.Cluster
 	var all []sim.Action
 	servers := append([]raft.NodeID{wanted.Server, wanted.From, wanted.To}, wanted.Servers...)

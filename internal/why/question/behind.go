@@ -57,10 +57,10 @@ func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.In
 		}
 		a.Code = "behind"
 		tellLag(v, a, s)
-		catchUp(v, a, repair.KeepUpGoal(v, s, committed))
+		explainCatchUp(v, a, repair.KeepUpGoal(v, s, committed))
 	case next.Term != 0 && !v.Holds(s, next) && s.CommitIndex < index:
 		a.Code, a.Index = "lacks", index
-		catchUp(v, a, repair.GoalOf(answer.GoalStore, s, index))
+		explainCatchUp(v, a, repair.GoalOf(answer.GoalStore, s, index))
 	case leader == nil || leader.Frozen:
 		f := repair.Foresee(v, repair.LeaderGoal(v))
 		describeVacancy(v, a, f)

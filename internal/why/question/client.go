@@ -20,7 +20,7 @@ func explainOperation(v *view.View, a *answer.Answer, o *history.Operation) {
 	case o.InLine():
 		place := slices.IndexFunc(v.State.Waiting, func(w sim.WaitingState) bool { return w.ID == o.ID })
 		a.Code = "inLine"
-		a.Count = uint64(place+1)
+		a.Count = uint64(place + 1)
 		a.Cite("inLine", a.Facts, o.Began)
 		awaitReply(v, a, o)
 	case o.Outcome == "":
@@ -106,8 +106,8 @@ func effectFacts(o *history.Operation, e history.Effect) answer.Facts {
 	return f
 }
 
-// surviving returns the operation's latest entry that a server still has, preferring the leader's.
-func surviving(v *view.View, o *history.Operation, wanted func(*raft.Entry) bool) (raft.Entry, *view.Server) {
+// survivingEntry returns the operation's latest entry that a server still has, preferring the leader's.
+func survivingEntry(v *view.View, o *history.Operation, wanted func(*raft.Entry) bool) (raft.Entry, *view.Server) {
 	candidates := v.Where(func(*view.Server) bool { return true })
 	if leader := v.Leading(); leader != nil {
 		candidates = slices.Insert(candidates, 0, leader.ID)
@@ -125,25 +125,25 @@ func surviving(v *view.View, o *history.Operation, wanted func(*raft.Entry) bool
 
 // describeWait says where a pending operation stands, and sets the answer's code.
 func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
-	talk, _ := v.Cluster.ConversationOf(o.Client)
+	conversation, _ := v.Cluster.ConversationOf(o.Client)
 	registering := o.Attempt != o.Serial
-	e, holder := surviving(v, o, func(e *raft.Entry) bool { return o.IsRead() || registering || history.IsCommand(e) })
+	e, holder := survivingEntry(v, o, func(e *raft.Entry) bool { return o.IsRead() || registering || history.IsCommand(e) })
 	leader := v.Leading()
 	if leader != nil && leader.Frozen {
 		leader = nil
 	}
-	replied := talk.Reply != nil && talk.Reply.Client.Outcome != sim.OutcomeNotLeader
+	replied := conversation.Reply != nil && conversation.Reply.Client.Outcome != sim.OutcomeNotLeader
 	switch {
 	case v.Paxos:
 		describePaxosWait(v, a, o, e, holder)
 		return
 	case o.IsRead():
-		describeRead(v, a, o, talk, leader)
+		describeRead(v, a, o, conversation, leader)
 		return
 	case replied && registering:
 		a.Code = "opened"
 	case replied:
-		a.Code, a.Index = "answering", talk.Reply.Client.Index
+		a.Code, a.Index = "answering", conversation.Reply.Client.Index
 	case len(o.Effects) > 0:
 		a.Code, a.Index = "done", o.Effects[0].Entry.Index
 	case leader == nil:
@@ -154,7 +154,7 @@ func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
 		switch {
 		case registering:
 			a.Code = "opening"
-		case talk.Awaited && o.Asked == leader.ID:
+		case conversation.Awaited && o.Asked == leader.ID:
 			a.Code = "committing"
 		default:
 			a.Code = "unasked"
@@ -166,7 +166,7 @@ func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
 		a.Term = leader.CurrentTerm
 		describeTransfer(a, leader)
 	case !v.Works(leader):
-		describeStanding(v, a, leader)
+		describeSupport(v, a, leader)
 		a.Code = "unproven"
 		a.Server, a.Term = leader.ID, leader.CurrentTerm
 		if v.Serves(leader) {
@@ -176,10 +176,10 @@ func describeWait(v *view.View, a *answer.Answer, o *history.Operation) {
 		a.Index = e.Index
 		describeDeposed(v, a, holder, leader)
 	default:
-		describeExchange(v, a, o, talk, leader, holder == nil)
+		describeExchange(v, a, o, conversation, leader, holder == nil)
 	}
-	if talk.GivesUp != raft.Never {
-		a.Facts = v.Due(a.Facts, talk.GivesUp)
+	if conversation.GivesUp != raft.Never {
+		a.Facts = v.Due(a.Facts, conversation.GivesUp)
 	}
 }
 
@@ -214,7 +214,7 @@ func describePaxosWait(v *view.View, a *answer.Answer, o *history.Operation, e r
 		if !v.Serves(leader) {
 			a.Reason = "minority"
 		}
-		describeStanding(v, a, leader)
+		describeSupport(v, a, leader)
 	}
 	describeNotRunning(v, a, v.Server(o.Asked))
 }
@@ -236,14 +236,16 @@ func describeNotRunning(v *view.View, a *answer.Answer, s *view.Server) {
 }
 
 // describeExchange sets the code for a write that a working leader hasn't received. The trail has the details.
-func describeExchange(v *view.View, a *answer.Answer, o *history.Operation, talk sim.Conversation, leader *view.Server, inNoLog bool) {
+func describeExchange(
+	v *view.View, a *answer.Answer, o *history.Operation, conversation sim.Conversation, leader *view.Server, inNoLog bool,
+) {
 	asked := v.Server(o.Asked)
 	describeNotRunning(v, a, asked)
 	var last answer.Claim
 	if len(o.Trail) > 0 {
 		last = o.Trail[len(o.Trail)-1]
 	}
-	if n := len(o.Placed); n > 0 && inNoLog && talk.Request == nil {
+	if n := len(o.Placed); n > 0 && inNoLog && conversation.Request == nil {
 		if l, ok := lossOf(v, o.Placed[n-1]); ok {
 			a.Code = "gone"
 			a.Reason = l.How
@@ -254,7 +256,7 @@ func describeExchange(v *view.View, a *answer.Answer, o *history.Operation, talk
 		}
 	}
 	switch {
-	case !asked.Runs() && talk.Reply == nil && !talk.Told:
+	case !asked.Runs() && conversation.Reply == nil && !conversation.Told:
 		a.Code = "silent"
 		if asked.Frozen {
 			a.Reason = "frozen"
@@ -275,15 +277,15 @@ func describeExchange(v *view.View, a *answer.Answer, o *history.Operation, talk
 // awaitReply explains when a pending operation gets its reply. If no repair comes in time, it advises a new attempt.
 func awaitReply(v *view.View, a *answer.Answer, o *history.Operation) {
 	f := repair.Foresee(v, repair.ReplyGoal(v, o))
-	explained := repair.Explain(v, a, f) || adviseRetry(v, a, o) || afterAll(v, a, o)
+	explained := repair.Explain(v, a, f) || adviseRetry(v, a, o) || explainLateEffect(v, a, o)
 	if !explained {
 		repair.GiveUp(v, a, f)
 	}
 }
 
-// afterAll explains how a write can still take effect, when it gets no reply in time and must not be sent again.
+// explainLateEffect explains how a write can still take effect, when it gets no reply in time and must not be sent again.
 // It returns false if the write remains unexplained.
-func afterAll(v *view.View, a *answer.Answer, o *history.Operation) bool {
+func explainLateEffect(v *view.View, a *answer.Answer, o *history.Operation) bool {
 	if o.IsRead() {
 		return false
 	}
@@ -357,7 +359,7 @@ func explainAbandoned(v *view.View, a *answer.Answer, o *history.Operation) {
 	tellTrail(a, o)
 	if !o.IsRead() {
 		a.Cite("notApplied", o.Facts(), o.Began)
-		e, holder := surviving(v, o, history.IsCommand)
+		e, holder := survivingEntry(v, o, history.IsCommand)
 		if holder != nil && !holder.Knows(e.Index) {
 			describeNested(v, a, e, holder)
 			a.Code = v.Pick("open", "gaveUp")

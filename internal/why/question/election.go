@@ -24,7 +24,7 @@ func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 		} else {
 			a.Code = "leads"
 		}
-		describeStanding(v, a, s)
+		describeSupport(v, a, s)
 		a.Say(answer.Rule, "note", answer.Facts{Reason: "leaderTimer"})
 		return
 	}
@@ -51,7 +51,7 @@ func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 		a.Rule = raft.RuleOnlyVotersCampaign.String()
 		a.Say(answer.Present, "nonVoter", answer.Facts{Server: s.ID})
 		v.Quote(a, raft.RuleOnlyVotersCampaign)
-		catchUp(v, a, repair.Aim(answer.GoalVoter, answer.Facts{Server: s.ID}))
+		explainCatchUp(v, a, repair.Aim(answer.GoalVoter, answer.Facts{Server: s.ID}))
 		return
 	}
 	if v.Cluster.IsManual() {
@@ -83,26 +83,26 @@ func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 
 // explainVote explains a server's reply to a candidate, and how the candidate can get that vote now.
 func explainVote(v *view.View, a *answer.Answer, event uint64) bool {
-	paper, ok := v.History.Votes[event]
+	vote, ok := v.History.Votes[event]
 	if !ok {
 		return false
 	}
-	a.Facts, a.Code = paper.Facts, paper.Facts.Reason
+	a.Facts, a.Code = vote.Facts, vote.Facts.Reason
 	a.Reason = ""
 	voter, candidate := v.Server(a.Server), v.Server(a.Peer)
-	f := paper.Facts
+	f := vote.Facts
 	if voter == candidate {
 		f.Peer, f.Reason = raft.None, "self"
 	}
-	a.Cite("vote", f, paper.Event)
+	a.Cite("vote", f, vote.Event)
 	if a.Code == "granted" {
 		return true
 	}
 	if !v.Paxos {
 		a.Term = voter.CurrentTerm
 	}
-	if paper.IsOwnVote() && voter.CurrentTerm == f.PeerTerm && voter.Leads() && v.Works(voter) { // another election would only depose it
-		describeStanding(v, a, voter)
+	if vote.IsOwnVote() && voter.CurrentTerm == f.PeerTerm && voter.Leads() && v.Works(voter) { // another election would only depose it
+		describeSupport(v, a, voter)
 		return true
 	}
 	if voter == candidate || candidate.Leads() || !candidate.Campaigns {

@@ -28,7 +28,7 @@ func explainGone(v *view.View, a *answer.Answer, s *view.Server, index raft.Inde
 	case inSnapshot && (!found || s.Term(index) == term && term != 0):
 		a.Code, a.PeerIndex = "compacted", s.Base()
 		a.Say(answer.Present, "compacted", answer.Facts{Server: s.ID, Index: index, PeerIndex: s.Base()})
-	case lostInSnapshot(v, a, s, lost.Event):
+	case explainSnapshotLoss(v, a, s, lost.Event):
 	case !found:
 		a.Code = "never"
 		a.Say(answer.Past, "neverRemoved", a.Facts)
@@ -47,8 +47,8 @@ func explainGone(v *view.View, a *answer.Answer, s *view.Server, index raft.Inde
 	}
 }
 
-// lostInSnapshot explains an entry that was compacted, and then lost with the snapshot after a given event.
-func lostInSnapshot(v *view.View, a *answer.Answer, s *view.Server, after answer.Citation) bool {
+// explainSnapshotLoss explains an entry that was compacted, and then lost with the snapshot after a given event.
+func explainSnapshotLoss(v *view.View, a *answer.Answer, s *view.Server, after answer.Citation) bool {
 	index := a.Index
 	if index == 0 || after.Exists() && a.LogTerm != 0 {
 		return false
@@ -67,7 +67,7 @@ func lostInSnapshot(v *view.View, a *answer.Answer, s *view.Server, after answer
 				a.Say(answer.Present, "unrecoverable", answer.Facts{Index: index})
 			}
 		} else if !s.Knows(index) {
-			catchUp(v, a, repair.GoalOf(answer.GoalCatchUp, s, index))
+			explainCatchUp(v, a, repair.GoalOf(answer.GoalCatchUp, s, index))
 		}
 		return true
 	}
@@ -99,7 +99,7 @@ func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entr
 	case committed && !displaced && s.Base() >= e.Index:
 		a.Say(answer.Present, "compacted", answer.Facts{Server: s.ID, Index: e.Index, PeerIndex: s.Base()})
 	case committed && !displaced && survives:
-		restore(v, a, s, e)
+		explainRestore(v, a, s, e)
 	case committed && !isRetried && (displaced || !mayReturn(v, e)):
 		lost := answer.About(raft.None, e)
 		if displaced {
@@ -116,14 +116,14 @@ func explainRecovery(v *view.View, a *answer.Answer, s *view.Server, e raft.Entr
 	}
 }
 
-// restore explains how a server gets a committed entry back from those that still have it.
-func restore(v *view.View, a *answer.Answer, s *view.Server, e raft.Entry) {
+// explainRestore explains how a server gets a committed entry back from those that still have it.
+func explainRestore(v *view.View, a *answer.Answer, s *view.Server, e raft.Entry) {
 	copies := answer.About(raft.None, e)
 	copies.Servers = v.Where(func(s *view.Server) bool { return v.Holds(s, e) })
 	if len(copies.Servers) > 0 {
 		a.Say(answer.Present, "copies", copies)
 	}
-	catchUp(v, a, repair.RestoreGoal(s, e))
+	explainCatchUp(v, a, repair.RestoreGoal(s, e))
 }
 
 // mayReturn reports whether an entry that is in no server's log may still be in a message, or on a disk from before a

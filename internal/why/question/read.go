@@ -13,7 +13,7 @@ import (
 )
 
 // describeRead says where a pending Raft read stands. leader is nil unless one is running.
-func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim.Conversation, leader *view.Server) {
+func describeRead(v *view.View, a *answer.Answer, o *history.Operation, conversation sim.Conversation, leader *view.Server) {
 	asked := v.Server(o.Asked)
 	a.Code = "asking"
 	a.Reason = o.Reason
@@ -22,7 +22,7 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 	if o.Level == sim.LevelStale {
 		return
 	}
-	held := talk.Awaited && asked.Runs()
+	held := conversation.Awaited && asked.Runs()
 	confirmed := slices.IndexFunc(o.Trail, func(c answer.Claim) bool { return c.Code == "confirmed" })
 	switch {
 	case held && confirmed >= 0 && asked.CommitIndex < o.Trail[confirmed].Index:
@@ -46,7 +46,7 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 		a.Server = leader.ID
 		a.Term = leader.CurrentTerm
 		a.Rule = raft.RuleReadConfirmed.String()
-		describeStanding(v, a, leader)
+		describeSupport(v, a, leader)
 		v.Quote(a, raft.RuleReadConfirmed)
 	case asked.Term(asked.CommitIndex) != asked.CurrentTerm:
 		a.Code = "early"
@@ -58,7 +58,7 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 		a.Code = "round"
 		a.Term = asked.CurrentTerm
 		a.Rule = raft.RuleReadRoundAfter.String()
-		if reason := noLease(v, asked); o.Level == sim.LevelLease && reason != "" {
+		if reason := whyNoLease(v, asked); o.Level == sim.LevelLease && reason != "" {
 			a.Code, a.Reason = "lease", reason
 			a.Say(answer.Present, "noLease", answer.Facts{Server: asked.ID, Reason: reason})
 		}
@@ -66,8 +66,8 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 	}
 }
 
-// noLease returns why a leader has no lease, or "" if it has one.
-func noLease(v *view.View, leader *view.Server) string {
+// whyNoLease returns why a leader has no lease, or "" if it has one.
+func whyNoLease(v *view.View, leader *view.Server) string {
 	switch clock, _ := v.Cluster.ClockOf(leader.ID); {
 	case !v.Cluster.SettingsOf(leader.ID).LeaderLease:
 		return "off"

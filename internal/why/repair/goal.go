@@ -64,7 +64,7 @@ func KeepUpGoal(v *view.View, s *view.Server, index raft.Index) *Target {
 	g := GoalOf(answer.GoalCatchUp, s, index)
 	if v.State.Workload != nil {
 		g.Reason = "moving"
-		g.Longest = v.Config.Heartbeat+history.UsualCommit+faults.RoundTrip(v.Config.Network)
+		g.Longest = v.Config.Heartbeat + history.UsualCommit + faults.RoundTrip(v.Config.Network)
 		for i := range v.Servers {
 			g.Index = max(g.Index, v.Servers[i].CommitIndex)
 		}

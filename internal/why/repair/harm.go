@@ -41,7 +41,7 @@ func violations(v *view.View, commands []sim.Action, delay raft.Micros) (violate
 		return nil
 	}
 	events := 0
-	split := splitWatch{v: v, forced: v.History.Forced.Exists(), applied: map[raft.Index]raft.Entry{}}
+	split := divergenceWatch{v: v, forced: v.History.Forced.Exists(), applied: map[raft.Index]raft.Entry{}}
 	c := v.Cluster.Clone(func(e *sim.Event) {
 		events += checkedCost * v.EventCost(e)
 		if e.Kind == sim.ViolationFound {
@@ -104,9 +104,9 @@ func lostWithAllLogs(v *view.View) (latest raft.Entry) {
 	return latest
 }
 
-// splitWatch notices when servers apply different entries at an index on which they have agreed so far. The checkers
+// divergenceWatch notices when servers apply different entries at an index on which they have agreed so far. The checkers
 // report each property only once, so they miss this in a cluster whose data has split before.
-type splitWatch struct {
+type divergenceWatch struct {
 	v       *view.View
 	forced  bool // a forced recovery gives up committed entries on purpose
 	applied map[raft.Index]raft.Entry
@@ -114,7 +114,7 @@ type splitWatch struct {
 }
 
 // observe returns true for the first such event.
-func (w *splitWatch) observe(e *sim.Event) bool {
+func (w *divergenceWatch) observe(e *sim.Event) bool {
 	w.forced = w.forced || e.Kind == sim.Forced
 	if w.forced || w.found || e.Kind != sim.Applied {
 		return false

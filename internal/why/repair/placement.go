@@ -22,7 +22,7 @@ func OfferMove(v *view.View, a *answer.Answer) {
 	if !isSlow && !asksWhySlow || !v.Works(leader) {
 		return
 	}
-	to := bestPlace(v, leader)
+	to := bestLeader(v, leader)
 	if to == raft.None {
 		return
 	}
@@ -47,8 +47,8 @@ func OfferMove(v *view.View, a *answer.Answer) {
 	}
 }
 
-// bestPlace returns the voter that would hear from a majority soonest, or None if none would beat the leader.
-func bestPlace(v *view.View, leader *view.Server) (best raft.NodeID) {
+// bestLeader returns the voter that would hear from a majority soonest, or None if none would beat the leader.
+func bestLeader(v *view.View, leader *view.Server) (best raft.NodeID) {
 	estimate := func(s *view.Server) raft.Micros {
 		return v.MajorityTime(s, func(voter raft.NodeID) raft.Micros {
 			return clusterfacts.RoundTrip(v.Cluster, s.ID, voter) + v.Cluster.DiskWriteOf(voter) + v.Cluster.DiskWriteOf(s.ID)

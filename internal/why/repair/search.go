@@ -15,10 +15,10 @@ import (
 
 // search looks for the smallest set of repairs after which a copy of the cluster reaches a goal.
 type search struct {
-	v       *view.View
-	goal    *Target
-	then    []answer.Claim // advice that follows the repairs
-	repairs []faults.Repair
+	v        *view.View
+	goal     *Target
+	followUp []answer.Claim // advice that follows the repairs
+	repairs  []faults.Repair
 	standard
 	tried  map[string]verdict
 	safe   map[string]bool // only sets that reach the goal are tested for this
@@ -55,9 +55,9 @@ func standards(v *view.View, g *Target) []standard {
 	}
 }
 
-func (s standard) forgivesDelay() bool { return slices.Max(s.delays) > 0 }
+func (s standard) allowsDelay() bool { return slices.Max(s.delays) > 0 }
 
-func (s standard) repeats() bool { return len(s.delays) > 1 }
+func (s standard) hasSeveralRuns() bool { return len(s.delays) > 1 }
 
 // set holds indexes into search.repairs, in the order in which the repairs are made. They are runes so that a set converts
 // to a string, which can be a map key.
@@ -70,15 +70,18 @@ type verdict struct {
 }
 
 // Advise adds the causes that keep the cluster from a goal, with their repairs. It returns false if it finds none.
-func Advise(v *view.View, a *answer.Answer, g *Target, then ...answer.Claim) bool {
+func Advise(v *view.View, a *answer.Answer, g *Target, followUp ...answer.Claim) bool {
 	repairs := faults.Repairs(v, &g.Goal)
 	standards := standards(v, g)
 	searchFor := func(level standard) *search {
-		return &search{v: v, goal: g, then: then, repairs: repairs, standard: level, tried: map[string]verdict{}, safe: map[string]bool{}}
+		return &search{
+			v: v, goal: g, followUp: followUp, repairs: repairs, standard: level,
+			tried: map[string]verdict{}, safe: map[string]bool{},
+		}
 	}
 	for _, standard := range standards {
 		s := searchFor(standard)
-		if !s.repeats() && (a.Question == answer.Vote || then == nil && s.eventually()) {
+		if !s.hasSeveralRuns() && (a.Question == answer.Vote || followUp == nil && s.reachesUnaided()) {
 			break // such weak advice would be no better than waiting
 		}
 		found, ok := s.find()
@@ -87,7 +90,7 @@ func Advise(v *view.View, a *answer.Answer, g *Target, then ...answer.Claim) boo
 		}
 		// Some goals are a race, against a client's deadline or other candidates. A repair that only makes up for a
 		// late start isn't a cause.
-		if urgent := searchFor(standards[1]); s.forgivesDelay() && (g.givesUp != 0 || then != nil) && len(found)+len(then) > 1 {
+		if urgent := searchFor(standards[1]); s.allowsDelay() && (g.givesUp != 0 || followUp != nil) && len(found)+len(followUp) > 1 {
 			if fewer := urgent.reduce(found, urgent.works); len(fewer) < len(found) {
 				s, found = urgent, fewer
 			}
@@ -118,7 +121,7 @@ func (s *search) offerLongerTimeouts(a *answer.Answer, found set) {
 	v, cfg := s.v, &s.v.Config
 	needed := s.longestSilence(found)
 	low := (2*needed + timeoutStep - 1) / timeoutStep * timeoutStep
-	if len(found) == 0 || s.then != nil || needed <= cfg.ElectionTimeout[0] || low > longestTimeout {
+	if len(found) == 0 || s.followUp != nil || needed <= cfg.ElectionTimeout[0] || low > longestTimeout {
 		return
 	}
 	longer := sim.Action{Do: sim.DoConfigure, ElectionTimeout: &[2]raft.Micros{low, 2 * low}}
@@ -168,8 +171,8 @@ func (s *search) longestSilence(found set) raft.Micros {
 	return longest
 }
 
-// eventually reports whether the goal is reached without any repair, however slowly.
-func (s *search) eventually() bool {
+// reachesUnaided reports whether the goal is reached without any repair, however slowly.
+func (s *search) reachesUnaided() bool {
 	return Run(s.v, Trial{Target: s.goal, Limit: s.v.Horizon(s.goal.Span)}).Status == Reached
 }
 
@@ -178,7 +181,7 @@ func (s *search) commands(chosen set) []sim.Action {
 	for _, i := range chosen {
 		all = append(all, s.repairs[i].Commands...)
 	}
-	for _, advice := range s.then {
+	for _, advice := range s.followUp {
 		all = append(all, answer.CommandsOf(advice.Remedies)...)
 	}
 	return all
@@ -231,7 +234,7 @@ func (s *search) matching(match func(*faults.Repair) bool) set {
 }
 
 func (s *search) find() (set, bool) {
-	if s.then != nil && s.works(nil) {
+	if s.followUp != nil && s.works(nil) {
 		return nil, true
 	}
 	harmless := s.matching(func(r *faults.Repair) bool { return r.Tier == faults.Fault })
@@ -243,11 +246,11 @@ func (s *search) find() (set, bool) {
 	}
 	// Repairing everything goes first. It usually ends early, and leaves something to say if the work runs out.
 	all := s.accepted(harmless)
-	curable := len(all) > 0 && s.reaches(all)
+	repairable := len(all) > 0 && s.reaches(all)
 	if one, ok := s.single(s.likeliestFirst(harmless)); ok {
 		return one, true
 	}
-	if curable {
+	if repairable {
 		if found, ok := s.safePart(all); ok {
 			if len(found) > 2 {
 				if two, ok := s.pair(harmless); ok {
@@ -263,7 +266,7 @@ func (s *search) find() (set, bool) {
 	if two, ok := s.pair(harmless); ok {
 		return two, true
 	}
-	return s.withOneOf(s.matching(func(r *faults.Repair) bool { return r.Tier == faults.LastResort && !s.repeats() }), all)
+	return s.withOneOf(s.matching(func(r *faults.Repair) bool { return r.Tier == faults.LastResort && !s.hasSeveralRuns() }), all)
 }
 
 // withOneOf tries each of some extra repairs on its own, and then after the repairs of the faults.
@@ -339,7 +342,7 @@ func (s *search) reduce(chosen set, passes func(set) bool) set {
 		shrunk = false
 		for _, i := range slices.Backward(s.likeliestFirst(chosen)) {
 			fewer := slices.DeleteFunc(slices.Clone(chosen), func(other rune) bool { return other == i })
-			if len(fewer)+len(s.then) > 0 && passes(fewer) {
+			if len(fewer)+len(s.followUp) > 0 && passes(fewer) {
 				chosen, shrunk = fewer, true
 			}
 		}
@@ -353,7 +356,7 @@ func (s *search) report(a *answer.Answer, found set) {
 	summary := answer.Claim{Kind: answer.Tested, Code: "fixed", Goal: &s.goal.Goal, Facts: tested}
 	if s.unsure {
 		summary.Reason = "unreduced"
-	} else if !s.forgivesDelay() {
+	} else if !s.allowsDelay() {
 		summary.Reason = "urgent"
 	}
 	offered := false // choices are only tested one obstacle at a time, so only one obstacle gets any
@@ -375,15 +378,15 @@ func (s *search) report(a *answer.Answer, found set) {
 		claim.Obstacle = true
 		a.Add(claim)
 	}
-	for _, advice := range s.then {
+	for _, advice := range s.followUp {
 		a.Add(advice)
 	}
 	a.Add(summary)
 	a.Goal = &s.goal.Goal
-	if s.forgivesDelay() {
+	if s.allowsDelay() {
 		a.Within = margin(s.v, summary.In)
 	}
-	if len(found) == 1 && s.then == nil && s.repeats() {
+	if len(found) == 1 && s.followUp == nil && s.hasSeveralRuns() {
 		s.alternatives(a, s.repairs[found[0]].Code)
 	}
 }

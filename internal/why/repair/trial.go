@@ -21,10 +21,10 @@ type Outcome struct {
 	Status   status
 	took     raft.Micros // how far the copy ran after the last command
 	By       raft.NodeID
-	Reign    reign // of a leader that reached the goal
-	served   bool  // see watcher
-	repeats  bool  // see watcher
-	CutShort bool  // the work ran out first, so the outcome proves nothing beyond took
+	Reign    leadership // of a leader that reached the goal
+	served   bool       // see watcher
+	repeats  bool       // see watcher
+	CutShort bool       // the work ran out first, so the outcome proves nothing beyond took
 }
 
 // runner is a trial in progress.
@@ -102,7 +102,10 @@ func (r *runner) finish() Outcome {
 			r.notes.decisive = r.notes.current // a goal about the state has no event of its own
 		}
 		if r.status != pending || r.c.Now() >= deadline {
-			return Outcome{Status: r.status, took: r.c.Now() - start, By: r.by, Reign: r.reigns[r.by], served: r.served, repeats: r.repeats}
+			return Outcome{
+				Status: r.status, took: r.c.Now() - start, By: r.by, Reign: r.leaderships[r.by],
+				served: r.served, repeats: r.repeats,
+			}
 		}
 		if !r.step(min(wake, deadline)) {
 			return Outcome{took: r.c.Now() - start, served: r.served, CutShort: true}

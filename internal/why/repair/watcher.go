@@ -26,11 +26,11 @@ type watcher struct {
 	status status
 	by     raft.NodeID // the server whose event decided the status
 
-	started uint64 // the operation that the last command started
-	changed bool   // something has happened that a goal about the state depends on
-	served  bool   // a leader has lasted and committed something, even if it can't keep that up
-	repeats bool   // a retry is missed because the original write took effect
-	reigns  [sim.MaxServers + 1]reign
+	started     uint64 // the operation that the last command started
+	changed     bool   // something has happened that a goal about the state depends on
+	served      bool   // a leader has lasted and committed something, even if it can't keep that up
+	repeats     bool   // a retry is missed because the original write took effect
+	leaderships [sim.MaxServers + 1]leadership
 
 	// For a moving goal: the commits that are too recent to count, and the highest index of the others.
 	recent []commit
@@ -53,16 +53,17 @@ func (w *watcher) movingIndex(e *sim.Event) raft.Index {
 	return max(w.Index, w.due)
 }
 
-// reign is a server's time as leader on a copy.
-type reign struct {
-	active     bool
-	Elected    bool // on the copy, not before
-	Term       raft.Term
-	since      raft.Micros
-	conf       *raft.Conf // nil until the instant of the election is over
-	last, done raft.Index // the last index at the start of the reign, and commitIndex
-	checked    bool
-	commits    bool // it has committed something on the copy
+// leadership is a server's time as leader on a copy.
+type leadership struct {
+	active      bool
+	Elected     bool // on the copy, not before
+	Term        raft.Term
+	since       raft.Micros
+	conf        *raft.Conf // nil until the instant of the election is over
+	lastIndex   raft.Index // at the start of the leadership
+	commitIndex raft.Index
+	checked     bool
+	commits     bool // it has committed something on the copy
 }
 
 func (w *watcher) decide(s status, by raft.NodeID) {
@@ -75,7 +76,7 @@ func (w *watcher) observe(e *sim.Event) {
 	own, got := e.Server == w.Server, false
 	switch w.Code {
 	case answer.GoalLeader:
-		w.observeReigns(e)
+		w.observeLeaders(e)
 	case answer.GoalCommit:
 		w.observeRival(e)
 		got = e.Kind == sim.Applied && e.Entry.Index == w.Index
@@ -186,13 +187,13 @@ func (w *watcher) observeClient(e *sim.Event) {
 	}
 }
 
-func (w *watcher) observeReigns(e *sim.Event) {
+func (w *watcher) observeLeaders(e *sim.Event) {
 	switch e.Kind {
 	case sim.RoleChanged:
-		w.reigns[e.Server] = reign{active: e.Fact.Role == raft.Leader, Elected: true, Term: e.Fact.Term, since: e.At}
+		w.leaderships[e.Server] = leadership{active: e.Fact.Role == raft.Leader, Elected: true, Term: e.Fact.Term, since: e.At}
 	case sim.Committed:
-		r := &w.reigns[e.Server]
-		r.done = e.Fact.Index
+		r := &w.leaderships[e.Server]
+		r.commitIndex = e.Fact.Index
 		r.commits = true
 		w.changed = true
 	case sim.Persisted, sim.ConfigChanged:
@@ -205,7 +206,7 @@ func (w *watcher) begin(c *sim.Cluster) {
 	w.changed = true
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
 		role, term, up := c.RoleOf(id)
-		w.reigns[id] = reign{active: up && role == raft.Leader, Term: term, since: c.Now()}
+		w.leaderships[id] = leadership{active: up && role == raft.Leader, Term: term, since: c.Now()}
 	}
 }
 
@@ -216,7 +217,7 @@ func (w *watcher) check(c *sim.Cluster, deadline raft.Micros) raft.Micros {
 	w.changed = false
 	switch {
 	case w.Code == answer.GoalLeader:
-		return w.checkReigns(c, changed, deadline)
+		return w.checkLeaders(c, changed, deadline)
 	case !changed:
 	case w.Code == answer.GoalCatchUp && w.LogTerm != 0:
 		s := &view.Server{}
@@ -243,34 +244,34 @@ func (w *watcher) check(c *sim.Cluster, deadline raft.Micros) raft.Micros {
 	return raft.Never
 }
 
-// worksOffQueue reports whether a majority follows the leader with disks that are busy, but not hung. A leader that has
+// isDrainingDiskQueue reports whether a majority follows the leader with disks that are busy, but not hung. A leader that has
 // just committed its entries with them is slow, not stuck.
-func (w *watcher) worksOffQueue(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
+func (w *watcher) isDrainingDiskQueue(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
 	return clusterfacts.Count(conf, func(id raft.NodeID) bool {
 		return clusterfacts.Follows(c, id, leader) && c.DiskWriteOf(id) <= w.v.Horizon(w.Span) && clusterfacts.WriteTime(c, id) < hungQueue
 	}).Reached
 }
 
-func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros) raft.Micros {
-	next, hope := raft.Never, c.Now()+w.Span <= deadline
+func (w *watcher) checkLeaders(c *sim.Cluster, changed bool, deadline raft.Micros) raft.Micros {
+	next, stillPossible := raft.Never, c.Now()+w.Span <= deadline
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
-		r := &w.reigns[id]
+		r := &w.leaderships[id]
 		if !r.active {
 			continue
 		}
 		if r.conf == nil {
 			status, _ := w.v.StatusOf(c, id)
 			r.conf = &status.Conf
-			r.last = (&view.Server{Status: status}).LastIndex()
-			r.done = status.CommitIndex
+			r.lastIndex = (&view.Server{Status: status}).LastIndex()
+			r.commitIndex = status.CommitIndex
 		}
 		due := r.since + w.Span
-		hope = hope || due <= deadline
+		stillPossible = stillPossible || due <= deadline
 		w.served = w.served || r.commits && c.Now() >= due
 		switch {
 		case c.Now() < due:
 			next = min(next, due)
-		case r.done >= r.last && (changed || !r.checked):
+		case r.commitIndex >= r.lastIndex && (changed || !r.checked):
 			r.checked = true
 			if !w.v.Paxos {
 				status, _ := w.v.StatusOf(c, id)
@@ -279,12 +280,12 @@ func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros
 			if !clusterfacts.Running(c, id) {
 				continue
 			}
-			if clusterfacts.CanCommit(c, id, r.conf, w.v.Horizon(w.Span)) || r.commits && w.worksOffQueue(c, id, r.conf) {
+			if clusterfacts.CanCommit(c, id, r.conf, w.v.Horizon(w.Span)) || r.commits && w.isDrainingDiskQueue(c, id, r.conf) {
 				w.decide(Reached, id)
 			}
 		}
 	}
-	if !hope {
+	if !stillPossible {
 		w.decide(Missed, raft.None)
 	}
 	return next

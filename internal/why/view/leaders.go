@@ -64,15 +64,15 @@ func (v *View) Holdouts() (answer.Facts, bool) {
 		}
 	}
 	for _, id := range v.Where(func(s *Server) bool { return s.Runs() && s.Campaigns && s != leader && v.ReachOf(s).Copies.Reached }) {
-		loyal := v.Where(func(s *Server) bool {
+		refusers := v.Where(func(s *Server) bool {
 			hearsLeader := s.Runs() && s != leader && s.Leader == leader.ID && clusterfacts.Open(v.Cluster, leader.ID, s.ID)
 			return hearsLeader && refused[[2]raft.NodeID{s.ID, id}]
 		})
 		isFree := func(voter raft.NodeID) bool {
-			return voter != leader.ID && !slices.Contains(loyal, voter) && clusterfacts.Connected(v.Cluster, id, voter)
+			return voter != leader.ID && !slices.Contains(refusers, voter) && clusterfacts.Connected(v.Cluster, id, voter)
 		}
-		if len(loyal) > 0 && v.Cluster.SettingsOf(id).PreVote && !clusterfacts.Count(&v.Server(id).Conf, isFree).Reached {
-			return answer.Facts{Server: leader.ID, Peer: id, Servers: loyal}, true
+		if len(refusers) > 0 && v.Cluster.SettingsOf(id).PreVote && !clusterfacts.Count(&v.Server(id).Conf, isFree).Reached {
+			return answer.Facts{Server: leader.ID, Peer: id, Servers: refusers}, true
 		}
 	}
 	return answer.Facts{}, false

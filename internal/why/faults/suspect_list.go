@@ -9,8 +9,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// lineup collects the suspects of a run by going through its commands.
-type lineup struct {
+// suspectList collects the suspects of a run by going through its commands.
+type suspectList struct {
 	all     []*Suspect
 	open    map[place]*Suspect
 	cfg     sim.Config            // the cluster's settings so far
@@ -24,7 +24,7 @@ type lineup struct {
 
 // Suspects returns the suspects of a run up to and including a time, oldest first.
 func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspect {
-	l := newLineup(&first, until)
+	l := newSuspectList(&first, until)
 	known := len(l.all)
 	for i := range h.Commands {
 		l.command, l.event = i, h.Commands[i].Event
@@ -41,7 +41,7 @@ func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspec
 
 // SettingsAt returns the settings that a server, or the cluster for None, had at a time.
 func SettingsAt(h *history.History, first sim.Config, at raft.Micros, id raft.NodeID) sim.Config {
-	l := newLineup(&first, at)
+	l := newSuspectList(&first, at)
 	for i := 0; i < len(h.Commands) && h.Commands[i].At <= at; i++ {
 		l.observe(&h.Commands[i].Action)
 	}
@@ -51,8 +51,8 @@ func SettingsAt(h *history.History, first sim.Config, at raft.Micros, id raft.No
 	return l.cfg
 }
 
-func newLineup(first *sim.Config, until raft.Micros) *lineup {
-	l := &lineup{
+func newSuspectList(first *sim.Config, until raft.Micros) *suspectList {
+	l := &suspectList{
 		open:    map[place]*Suspect{},
 		own:     map[place]*sim.Action{},
 		cfg:     healthy,
@@ -87,7 +87,7 @@ func newLineup(first *sim.Config, until raft.Micros) *lineup {
 	return l
 }
 
-func (l *lineup) begin(p place, code string, f answer.Facts, undo ...sim.Action) *Suspect {
+func (l *suspectList) begin(p place, code string, f answer.Facts, undo ...sim.Action) *Suspect {
 	l.end(p)
 	f.At = l.event.At
 	if l.event.Exists() {
@@ -99,14 +99,14 @@ func (l *lineup) begin(p place, code string, f answer.Facts, undo ...sim.Action)
 	return s
 }
 
-func (l *lineup) end(p place) {
+func (l *suspectList) end(p place) {
 	if s := l.open[p]; s != nil {
 		s.Until = max(l.event.At, 1)
 		delete(l.open, p)
 	}
 }
 
-func (l *lineup) endAll(match func(*Suspect) bool) {
+func (l *suspectList) endAll(match func(*Suspect) bool) {
 	for p, s := range l.open {
 		if match(s) {
 			l.end(p)
@@ -114,13 +114,13 @@ func (l *lineup) endAll(match func(*Suspect) bool) {
 	}
 }
 
-// once adds a command that is over as soon as it's given.
-func (l *lineup) once(code string, f answer.Facts) {
+// addInstant adds a command that is over as soon as it's given.
+func (l *suspectList) addInstant(code string, f answer.Facts) {
 	l.begin(place{}, code, f).Instant = true
 	delete(l.open, place{})
 }
 
-func (l *lineup) observe(a *sim.Action) {
+func (l *suspectList) observe(a *sim.Action) {
 	if track := trackers[a.Do]; track != nil {
 		track(l, a)
 	} else if slices.ContainsFunc(settings, func(s *setting) bool { return s.verb == a.Do }) {
@@ -128,18 +128,18 @@ func (l *lineup) observe(a *sim.Action) {
 	}
 }
 
-// on returns the facts of a fault at a command's server, if it has one.
-func on(a *sim.Action) answer.Facts {
+// serverFacts returns the facts of a fault at a command's server, if it has one.
+func serverFacts(a *sim.Action) answer.Facts {
 	if a.Server == raft.None {
 		return answer.Facts{}
 	}
 	return answer.Facts{Servers: []raft.NodeID{a.Server}}
 }
 
-// process is the place that crashes, freezes and wipes of a command's server share.
-func process(a *sim.Action) place { return place{name: "process", server: a.Server} }
+// processOf is the place that crashes, freezes and wipes of a command's server share.
+func processOf(a *sim.Action) place { return place{name: "process", server: a.Server} }
 
-func (l *lineup) cut(a *sim.Action) {
+func (l *suspectList) trackCuts(a *sim.Action) {
 	var links [][2]raft.NodeID
 	switch a.Do {
 	case sim.DoCut:
@@ -155,17 +155,17 @@ func (l *lineup) cut(a *sim.Action) {
 		return
 	default:
 		l.endAll(func(s *Suspect) bool { return s.Code == "cut" })
-		links = crossing(a.Groups, l.servers)
+		links = linksBetween(a.Groups, l.servers)
 	}
 	for _, link := range links {
 		l.cuts[link[0]][link[1]] = true
 	}
 	if len(links) > 0 {
-		l.begin(place{"cut", a.From, a.To}, "cut", answer.Facts{Links: links}, healing(links)...)
+		l.begin(place{"cut", a.From, a.To}, "cut", answer.Facts{Links: links}, healCommands(links)...)
 	}
 }
 
-func (l *lineup) configure(a *sim.Action) {
+func (l *suspectList) configure(a *sim.Action) {
 	server := max(a.Server, a.From)
 	before, here := l.cfg, place{a.Do, server, a.To}
 	if own := l.own[here]; own != nil {
@@ -175,7 +175,7 @@ func (l *lineup) configure(a *sim.Action) {
 	switch {
 	case server == raft.None:
 		l.cfg = after
-	case slices.ContainsFunc(settings, func(s *setting) bool { return s.in(a) }):
+	case slices.ContainsFunc(settings, func(s *setting) bool { return s.isSetBy(a) }):
 		l.own[here] = overlaid(l.own[here], *a)
 	default: // back to the cluster's values
 		delete(l.own, here)
@@ -185,7 +185,7 @@ func (l *lineup) configure(a *sim.Action) {
 	}
 	for _, s := range settings {
 		p := place{s.name, server, a.To}
-		if !s.in(a) {
+		if !s.isSetBy(a) {
 			// Latency and jitter both report the longest delay, which either of them can raise.
 			if open := l.open[p]; open != nil && open.Code == "slow" && a.At <= l.until && after.Latency+after.Jitter > open.Longest {
 				open.Span, open.Longest = after.Latency, after.Latency+after.Jitter
@@ -210,7 +210,7 @@ func (l *lineup) configure(a *sim.Action) {
 			normal = before
 		}
 		undo := sim.Action{Do: a.Do, Server: a.Server, From: a.From, To: a.To}
-		s.move(&undo, valuesOf(&normal))
+		s.copyFields(&undo, valuesOf(&normal))
 		l.begin(p, code, f, undo).setting = s
 	}
 }
