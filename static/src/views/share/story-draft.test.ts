@@ -58,7 +58,11 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
         }
         if (won && won.at >= from) assert.ok(captionText(caption).includes(won.server), captionText(caption));
         assert.notEqual(captionText(caption), "");
-        assert.equal(card.lines.reduce((rest, { text }) => rest.replace(text, ""), caption.detail).trim(), "");
+        const stepDowns = card.facts.lines
+          .filter(({ event }) => event.kind === "role" && event.from === "leader" && event.at >= from)
+          .map(({ server }) => words.t("ui.chapters.steppedDown", { server }));
+        const sentences = [...card.lines.map(({ text }) => text), ...stepDowns];
+        assert.equal(sentences.reduce((rest, text) => rest.replace(text, ""), caption.detail).trim(), "");
         assert.ok(captionText(caption).length <= limits.caption);
         assert.doesNotMatch(captionText(caption), /\bYou |[{}]|undefined/);
       }
