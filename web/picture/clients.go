@@ -153,7 +153,8 @@ func asked(op, key, value, expect string) string {
 func (r *ring) drawClientPaths() {
 	for _, client := range r.clients {
 		if server, ok := r.contact(client); ok {
-			from, via, to := r.place(client), r.bend(client, server), r.place(server)
+			from, to := r.place(client), r.place(server)
+			via := r.bend(client, server)
 			fmt.Fprintf(r, `<path d="M%s %sQ%s %s %s %s" fill="none" stroke="%s" stroke-width="2" stroke-dasharray="0.1 6" stroke-linecap="round"/>`+"\n",
 				n(from.X), n(from.Y), n(via.X), n(via.Y), n(to.X), n(to.Y), r.client)
 		}
@@ -181,7 +182,8 @@ func (r *ring) contact(client sim.Party) (sim.Party, bool) {
 // bend returns the control point of the path between a client and a server. The path keeps away from the other servers, so
 // that none of them seems to relay the message.
 func (r *ring) bend(client, server sim.Party) (best point) {
-	from, to, most := r.place(client), r.place(server), math.Inf(-1)
+	from, to := r.place(client), r.place(server)
+	most := math.Inf(-1)
 	for _, bow := range []float64{0.25, -0.25, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8} {
 		via, clearance := point{(from.X+to.X)/2 + bow*(from.Y-to.Y), (from.Y+to.Y)/2 + bow*(to.X-from.X)}, r.Radius
 		for part := 0.1; part < 0.95; part += 0.1 {
@@ -202,6 +204,8 @@ func (r *ring) bend(client, server sim.Party) (best point) {
 
 // curveAt returns a point of a quadratic Bézier curve.
 func curveAt(from, via, to point, part float64) point {
-	a, b, c := (1-part)*(1-part), 2*part*(1-part), part*part
+	a := (1 - part) * (1 - part)
+	b := 2 * part * (1 - part)
+	c := part * part
 	return point{a*from.X + b*via.X + c*to.X, a*from.Y + b*via.Y + c*to.Y}
 }

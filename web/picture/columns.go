@@ -67,7 +67,8 @@ func (t *table) fitColumns(room float64) []column {
 			} else if index > next {
 				columns = append(columns, column{next, markWidth, true})
 			}
-			if next = index + 1; index <= last {
+			next = index + 1
+			if index <= last {
 				columns = append(columns, columnAt(index))
 			}
 		}

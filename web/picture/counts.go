@@ -72,11 +72,15 @@ func (t *table) countSide(side []int) (text, color string) {
 	var best tally
 	for _, i := range running {
 		c := t.reach(i)
-		if best.all == 0 || c.isMajority() && !best.isMajority() || c.isMajority() == best.isMajority() && len(c.have) > len(best.have) {
+		isBetter := len(c.have) > len(best.have)
+		if c.isMajority() != best.isMajority() {
+			isBetter = c.isMajority()
+		}
+		if best.all == 0 || isBetter {
 			best = c
 		}
 	}
-	count, verdict, color := "ui.log.count", "ui.log.minoritySide", t.danger
+	count := "ui.log.count"
 	switch {
 	case best.all == 0:
 		return "", ""
@@ -85,6 +89,7 @@ func (t *table) countSide(side []int) (text, color string) {
 	case len(best.have) < len(side):
 		count = "ui.log.voterCount"
 	}
+	verdict, color := "ui.log.minoritySide", t.danger
 	if best.isMajority() {
 		verdict, color = "ui.log.majoritySide", t.leader
 	}

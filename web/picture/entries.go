@@ -64,10 +64,12 @@ func (t *table) contentOf(e *raft.Entry) content {
 	short := t.o.Words.T("ui.log.shortTerm", i18n.A("term", int64(e.Term)))
 	matters := t.extent.matters(e) || e.Index == t.overwrite.index()
 	isPlainNoOp := e.Kind == raft.NoOp && !matters
+	showsEveryTerm := t.terms == termsAll || t.terms == termsOnly
+	isQuietNoOp := isPlainNoOp || e.Kind == raft.NoOp && t.terms == termsQuiet
 	switch {
-	case isGap(e) || e.Term == 0 || isPlainNoOp && t.terms != termsAll && t.terms != termsOnly:
+	case isGap(e), e.Term == 0, isPlainNoOp && !showsEveryTerm:
 		return content{}
-	case t.terms == termsOnly || (isPlainNoOp || e.Kind == raft.NoOp && t.terms == termsQuiet) && !t.large:
+	case t.terms == termsOnly, isQuietNoOp && !t.large:
 		return content{text: short}
 	}
 	lines := t.o.entryLines(e)
@@ -141,7 +143,9 @@ func (t *table) widthOf(c content) float64 {
 
 // drawEntry draws an entry in its cell. It is dashed until it is known to be committed, which survives printing in black and white.
 func (t *table) drawEntry(s *sim.ServerState, e *raft.Entry, cell box) {
-	c, color, at := t.contentOf(e), t.termColor(e.Term), center(cell)
+	c := t.contentOf(e)
+	color := t.termColor(e.Term)
+	at := center(cell)
 	b, known := t.inset(cell), t.isSolid(s, e)
 	switch {
 	case isGap(e):
@@ -172,7 +176,9 @@ func (t *table) drawEntry(s *sim.ServerState, e *raft.Entry, cell box) {
 
 // drawContent writes in the box of an entry. The command is struck through if it did nothing.
 func (t *table) drawContent(c content, b box, ink string, isVoid bool) {
-	at, room, size := center(b), b.Width-5, t.size(15, 12)
+	at := center(b)
+	room := b.Width - 5
+	size := t.size(15, 12)
 	if t.terms == termsOnly { // these boxes have less padding
 		room += 2
 	}

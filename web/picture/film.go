@@ -79,7 +79,8 @@ func (r *reel) thin(keep []raft.Micros) {
 	for {
 		size := 0
 		for i, f := range r.frames {
-			if size += len(f.ring); i == 0 || f.table != r.frames[i-1].table {
+			size += len(f.ring)
+			if i == 0 || f.table != r.frames[i-1].table {
 				size += len(f.table)
 			}
 		}
@@ -149,9 +150,13 @@ func (c *canvas) track(starts []float64, layer func(frame int) string) {
 		for end < count && layer(end) == drawn {
 			end++
 		}
-		hidden, values, times := ` display="none"`, "none;inline;none", fmt.Sprintf("0;%.4f;%.4f", starts[i]/total, starts[end]/total)
+		hidden := ` display="none"`
+		values := "none;inline;none"
+		times := fmt.Sprintf("0;%.4f;%.4f", starts[i]/total, starts[end]/total)
 		if i == 0 { // this is what programs show that don't animate
-			hidden, values, times = "", "inline;none", fmt.Sprintf("0;%.4f", starts[end]/total)
+			hidden = ""
+			values = "inline;none"
+			times = fmt.Sprintf("0;%.4f", starts[end]/total)
 		}
 		if drawn != "" {
 			fmt.Fprintf(c, `<g%s><animate attributeName="display" calcMode="discrete" dur="%ss" repeatCount="indefinite" values="%s" keyTimes="%s"/>`+"\n%s</g>\n",
@@ -194,7 +199,8 @@ func moments(turns []raft.Micros, from, until raft.Micros) []raft.Micros {
 	}
 	length := raft.Micros(0)
 	for i, p := range slices.Backward(parts) {
-		if length += p.to - p.from; length > filmed {
+		length += p.to - p.from
+		if length > filmed {
 			parts[i].from += length - filmed
 			parts, length = parts[i:], filmed
 			break
@@ -249,7 +255,9 @@ func film(meter *budget.Meter, replay budget.Units, run *sim.Scenario, moments [
 		return nil, err
 	}
 	r.cluster = cluster
-	next, began, drawing := 0, meter.Spent(), budget.Units(0)
+	next := 0
+	began := meter.Spent()
+	drawing := budget.Units(0)
 	var previous, earlier *sim.State // of the last frame, and of the last one before the latest action
 	for i, at := range moments {
 		for ; next < len(run.Actions) && run.Actions[next].At <= at; next++ {

@@ -91,7 +91,8 @@ func chooseCaptions(told []caption, frames []frame) []*caption {
 	for i, f := range frames {
 		var best *caption
 		for ; next < len(told) && told[next].at <= f.at; next++ {
-			if current = nil; slices.Contains(ranked, told[next]) && (best == nil || told[next].weight >= best.weight) {
+			current = nil
+			if slices.Contains(ranked, told[next]) && (best == nil || told[next].weight >= best.weight) {
 				best = &told[next]
 			}
 		}

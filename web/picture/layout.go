@@ -82,7 +82,8 @@ func (t *table) layOut(widest float64) {
 	isShort := (t.view.Outline != nil || t.view.Logs) && t.extent.last < t.extent.first+shortLog
 	// A pattern of terms says more than the commands, as in Figure 7 of the paper.
 	if isPattern := t.terms == termsAll && len(t.extent.terms) > 2; isPattern {
-		if t.terms = termsOnly; t.fitsWhole(widest) {
+		t.terms = termsOnly
+		if t.fitsWhole(widest) {
 			return
 		}
 	}
@@ -92,11 +93,13 @@ func (t *table) layOut(widest float64) {
 	if t.fitsWhole(widest) {
 		return
 	}
-	if t.width = widest; !isShort {
+	t.width = widest
+	if !isShort {
 		t.columns = t.fitColumns(widest - t.frameWidth())
 		return
 	}
-	if t.key, t.valueWidth = "", 0; t.fitsWhole(widest) {
+	t.key, t.valueWidth = "", 0
+	if t.fitsWhole(widest) {
 		return
 	}
 	if hasTerms {
@@ -113,7 +116,8 @@ func (t *table) fitsWhole(widest float64) bool {
 	width := t.frameWidth()
 	for index := t.extent.first; index <= t.extent.last; index++ {
 		c := column{index: index, width: t.columnWidth(index)}
-		if width += c.width; width > widest || len(columns) > mostColumns {
+		width += c.width
+		if width > widest || len(columns) > mostColumns {
 			return false
 		}
 		if slices.ContainsFunc(t.state.Servers, func(s sim.ServerState) bool { return lastIndex(&s) >= index }) {

@@ -37,9 +37,12 @@ func (p pill) width() float64 { return max(28, boldWidth(p.says, pillTextSize)+1
 // pill draws a message. Requests are filled, replies are hollow, and refusals are red with pointed ends.
 func (c *canvas) pill(p pill, at point) {
 	b := around(at, p.width(), pillHeight)
-	fill, stroke, ink := c.colour(p.family), c.surface, c.onColour
+	fill := c.colour(p.family)
+	stroke := c.surface
+	ink := c.onColour
 	if p.reply {
-		fill, stroke, ink = stroke, fill, fill
+		fill, stroke = stroke, fill
+		ink = stroke
 	}
 	switch {
 	case p.refuses:
@@ -72,10 +75,12 @@ func (r *ring) drawMessages() {
 			free = -1
 		}
 		part := parts[max(free, 0)]
-		at, ahead, width, height := inside(route(part)), route(part+0.05), p.width(), float64(pillHeight)
+		at, ahead := inside(route(part)), route(part+0.05)
+		width, height := p.width(), float64(pillHeight)
 		draw := func() {
 			if free < 0 {
-				at, width, height = route(part), 8, 8
+				at = route(part)
+				width, height = 8, 8
 				r.circle(at.X, at.Y, 4, r.colour(p.family), "", 0, "")
 			} else {
 				r.pill(p, at)

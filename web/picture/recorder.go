@@ -78,9 +78,12 @@ const (
 // Begin sets the run's initial configuration.
 func (r *Recorder) Begin(cfg sim.Config) {
 	r.routine, r.frozen = export.NewRoutine(), map[raft.NodeID]string{}
-	r.roles, r.under, r.clients = map[raft.NodeID]span{}, map[uint64]flight{}, map[sim.Party]bool{}
+	r.roles = map[raft.NodeID]span{}
+	r.under = map[uint64]flight{}
+	r.clients = map[sim.Party]bool{}
 	r.ops = map[uint64]sim.Operation{}
-	if r.setCuts(0, nil); cfg.Start != nil {
+	r.setCuts(0, nil)
+	if cfg.Start != nil {
 		r.setCuts(0, cfg.Start.Cuts)
 	}
 	for id := raft.NodeID(1); int(id) <= cfg.Servers; id++ {
@@ -247,7 +250,8 @@ func (r *Recorder) changeRole(e *sim.Event, role string, term raft.Term) {
 	if was.role == role && was.term == term {
 		return
 	}
-	if was.to = e.At; was.server != raft.None { // a joining server has no earlier role
+	was.to = e.At
+	if was.server != raft.None { // a joining server has no earlier role
 		r.ended = append(r.ended, was)
 	}
 	r.roles[e.Server] = span{server: e.Server, role: role, term: term, from: e.At}

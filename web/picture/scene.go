@@ -85,7 +85,10 @@ func newScene(state *sim.State, view View, o *Options) *scene {
 	s := &scene{canvas: &canvas{palette: o.palette()}, o: o, view: view, state: state, count: len(state.Servers)}
 	if i := slices.IndexFunc(state.Servers, func(one sim.ServerState) bool { return one.Server == view.Viewer }); i >= 0 {
 		own := *state
-		own.Servers, own.Messages, own.Cuts, own.Operations = state.Servers[i:i+1], nil, nil, nil
+		own.Servers = state.Servers[i : i+1]
+		own.Messages = nil
+		own.Cuts = nil
+		own.Operations = nil
 		s.state, s.view.NoCounts = &own, true
 	}
 	s.sides = sidesOf(s.state)
@@ -108,7 +111,9 @@ func (s *scene) server(i int) *sim.ServerState {
 
 func (s *scene) hasTable() bool {
 	wasWritten := s.view.Earlier != nil && isWritten(s.view.Earlier) // the only write may just have been overwritten
-	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state) || wasWritten || s.view.Outline != nil && s.view.Outline.isWritten
+	willBeWritten := s.view.Outline != nil && s.view.Outline.isWritten
+	isRequested := s.view.Logs || s.view.Viewer != raft.None
+	return isRequested || isWritten(s.state) || wasWritten || willBeWritten
 }
 
 // legendItems explains what has been drawn, and nothing else.

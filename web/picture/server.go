@@ -31,11 +31,21 @@ func (r *ring) drawServers() {
 
 // drawServer draws a disc in the color of the server's role, with its name and term. Around it are its timer and its votes.
 func (r *ring) drawServer(s *sim.ServerState, at point) {
-	track, line, inner, size, below := r.Radius, 5.0, r.Radius-8, 17.0, 11.0
+	track := r.Radius
+	line := 5.0
+	inner := r.Radius - 8
+	size := 17.0
+	below := 11.0
 	if r.Small() {
-		track, line, inner, size, below = r.Radius-1, 3.5, r.Radius-4.5, 15, 7
+		track = r.Radius - 1
+		line = 3.5
+		inner = r.Radius - 4.5
+		size = 15
+		below = 7
 	}
-	color, ink, stale := r.roleColor(s.Role), r.onColour, r.isStale(s)
+	color := r.roleColor(s.Role)
+	ink := r.onColour
+	stale := r.isStale(s)
 	switch {
 	case s.Status == sim.StatusCrashed:
 		r.circle(at.X, at.Y, track, r.surface, r.edge, 3, "3 5")
@@ -90,13 +100,15 @@ func (r *ring) drawVotes(s *sim.ServerState, at point) {
 		return
 	}
 	const span, gap = 260.0 / 360, 12.0 / 360 // the rest of the circle is behind the label
-	radius, thick, votes := r.Radius+8, 5.0, r.votes(s)
+	votes := r.votes(s)
+	radius, thick := r.Radius+8, 5.0
 	if r.Small() {
 		radius, thick = r.Radius+4, 3.5
 	}
 	for _, tally := range []*clusterfacts.Tally{&votes.Tally, cmp.Or(votes.Old, &clusterfacts.Tally{})} {
 		for i := range tally.Of {
-			step, color, line := span/float64(tally.Of), r.edge, 1.5
+			step := span / float64(tally.Of)
+			color, line := r.edge, 1.5
 			if i < tally.Have {
 				color, line = r.candidate, thick
 			}
@@ -112,7 +124,10 @@ func (s *scene) votes(of *sim.ServerState) clusterfacts.Majority {
 
 // isStale reports whether a server still thinks it's the leader although a later term has had one.
 func (s *scene) isStale(of *sim.ServerState) bool {
-	return of.Role == "leader" && !s.view.Question && s.view.Viewer == raft.None && (of.Replaced || of.CurrentTerm < leadersOf(s.state)[0].CurrentTerm)
+	if of.Role != "leader" || s.view.Question || s.view.Viewer != raft.None {
+		return false
+	}
+	return of.Replaced || of.CurrentTerm < leadersOf(s.state)[0].CurrentTerm
 }
 
 // isWiped reports whether a server has had no entries since its disk was wiped. The server itself can't tell.
@@ -127,17 +142,23 @@ func (r *ring) drawLabel(s *sim.ServerState, conf *raft.Conf) {
 		r.show(signFollower)
 		return
 	}
-	at, size, padding := r.Servers[s.Server-1], 13.0, 16.0
+	at := r.Servers[s.Server-1]
+	size, padding := 13.0, 16.0
 	if r.Small() {
 		size, padding = 12, 8
 	}
 	text := fitting(size, r.LabelRoom(at, r.seats)-padding, wordings...)
 	b := r.Label(at, math.Ceil(boldWidth(text, size)+padding))
-	fill, stroke, ink := r.roleColor(s.Role), r.surface, r.onColour
+	fill := r.roleColor(s.Role)
+	stroke := r.surface
+	ink := r.onColour
 	if s.Status != sim.StatusUp || s.Role == "learner" {
-		fill, stroke, ink = r.surface, r.follower, r.muted
+		fill = r.surface
+		stroke = r.follower
+		ink = r.muted
 	} else if r.isStale(s) {
-		fill, stroke, ink = r.surface, fill, fill
+		fill, stroke = stroke, fill
+		ink = stroke
 	}
 	r.outline(b, b.Height/2, fill, stroke, 1.2, "")
 	r.snug(center(b), size, ink, true, text)
@@ -149,6 +170,8 @@ func (s *scene) labelWordings(of *sim.ServerState, conf *raft.Conf) []string {
 	t, role := s.o.Words.T, s.o.role(of)
 	isNew, isOld := slices.Contains(conf.Voters, of.Server), slices.Contains(conf.Outgoing, of.Server)
 	wiped := []string{t("ui.log.wiped"), t("ui.ring.wiped")}
+	isCampaigning := of.Role == "candidate" || of.Role == "preCandidate"
+	showsVotes := !s.view.Question && !s.view.Roles
 	switch {
 	case of.Status == sim.StatusCrashed && s.isWiped(of):
 		return wiped
@@ -156,7 +179,7 @@ func (s *scene) labelWordings(of *sim.ServerState, conf *raft.Conf) []string {
 		return []string{role}
 	case s.isStale(of):
 		return []string{t("ui.ring.oldLeader")}
-	case (of.Role == "candidate" || of.Role == "preCandidate") && len(of.Votes) > 0 && !s.view.Question && !s.view.Roles:
+	case isCampaigning && showsVotes && len(of.Votes) > 0:
 		votes := s.votes(of)
 		count := []i18n.Arg{i18n.A("votes", votes.Have), i18n.A("voters", votes.Of)}
 		if votes.Old != nil {

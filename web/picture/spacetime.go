@@ -136,7 +136,8 @@ func (d *diagram) keep(r *Recorder) {
 		}
 	}
 	for _, s := range r.roles {
-		if s.to = d.to; s.from < d.to {
+		s.to = d.to
+		if s.from < d.to {
 			d.spans = append(d.spans, s)
 		}
 	}
@@ -158,7 +159,8 @@ func (d *diagram) keep(r *Recorder) {
 		all = append(all, f)
 	}
 	all = slices.DeleteFunc(all, func(f flight) bool { return f.ends < d.from || f.sent > d.to })
-	if d.hidesHeartbeats = !r.Heartbeats || len(all) > maxWithHeartbeats; d.hidesHeartbeats {
+	d.hidesHeartbeats = !r.Heartbeats || len(all) > maxWithHeartbeats
+	if d.hidesHeartbeats {
 		all = slices.DeleteFunc(all, func(f flight) bool { return f.idle })
 	}
 	slices.SortFunc(all, func(a, b flight) int { return int(a.message.ID) - int(b.message.ID) })
@@ -291,7 +293,9 @@ func (d *diagram) ends(f flight) (from, to point) {
 func (d *diagram) arrow(f flight) {
 	g := glyphOf(&f.message)
 	from, to := d.ends(f)
-	color, width, dash := d.colour(g.family), 1.6, ""
+	color := d.colour(g.family)
+	width := 1.6
+	dash := ""
 	if f.idle {
 		width = 0.6
 	} else if len(d.flights) > maxLettered {

@@ -51,7 +51,9 @@ func (c *canvas) show(word string) {
 
 // finish returns what has been drawn as a picture of this size. Its title and description are for people who can't see it.
 func (c *canvas) finish(width, height float64, title, description string) string {
-	whole, zoom, font := &canvas{}, cmp.Or(c.zoom, 1), ""
+	whole := &canvas{}
+	zoom := cmp.Or(c.zoom, 1)
+	font := ""
 	isAlone := c.palette != themed // otherwise the page provides the font and the background
 	if isAlone {
 		font = ` font-family="Inter, system-ui, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif"`

@@ -58,7 +58,8 @@ func (s *scene) newTable(width, widest, row float64) *table {
 			t.key = cmp.Or(commandOf(&e).Key, t.key)
 		}
 	}
-	if t.extent = s.view.Outline; t.extent == nil {
+	t.extent = s.view.Outline
+	if t.extent == nil {
 		t.extent = OutlineOf(s.state)
 	}
 	t.key = cmp.Or(t.key, t.extent.key)
@@ -133,7 +134,9 @@ func (t *table) draw(left, top float64) {
 	}
 	x := left + t.nameWidth()
 	for _, c := range t.columns {
-		text, color, isCounted := fmt.Sprint(c.index), t.muted, c.index == t.counted && !c.hides
+		text := fmt.Sprint(c.index)
+		color := t.muted
+		isCounted := c.index == t.counted && !c.hides
 		if c.hides {
 			text = "…"
 		} else if isCounted {
@@ -201,7 +204,8 @@ func (t *table) drawRow(i int, row box) {
 	if after < 0 {
 		after = len(t.columns)
 	}
-	if cell.Width = widthOfAll(t.columns[:after]); after > 0 {
+	cell.Width = widthOfAll(t.columns[:after])
+	if after > 0 {
 		index := i18n.A("index", int64(snapshotIndex(s)))
 		t.outline(t.inset(cell), 5, t.surface2, t.edge, t.size(2, 1), "")
 		t.snug(center(cell), 12, t.muted, false, fitting(12, cell.Width-14, t.o.Words.T("ui.log.snapshotShort", index), t.o.Words.T("ui.stage.snapshot"), fmt.Sprint("≤ ", snapshotIndex(s)), ""))
@@ -256,10 +260,15 @@ func (t *table) tagOf(s *sim.ServerState) string {
 func (t *table) drawName(i int, at point) {
 	s := cmp.Or(t.server(i), &sim.ServerState{Role: "learner"})
 	color := t.roleColor(s.Role)
-	fill, ink, dash := color, t.onColour, ""
+	fill := color
+	ink := t.onColour
+	dash := ""
 	switch {
 	case s.Status == sim.StatusCrashed:
-		fill, color, ink, dash = t.surface, t.edge, t.muted, "2 2"
+		fill = t.surface
+		color = t.edge
+		ink = t.muted
+		dash = "2 2"
 	case s.Role == "learner" || t.isStale(s):
 		fill, ink = t.surface, t.palette.text
 	case s.Status == sim.StatusFrozen:

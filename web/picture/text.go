@@ -51,7 +51,8 @@ func clip(text string, size, width float64, measure func(string, float64) float6
 	}
 	used := measure("…", size)
 	for i, r := range text {
-		if used += measure(string(r), size); used > width {
+		used += measure(string(r), size)
+		if used > width {
 			return text[:i] + "…"
 		}
 	}
@@ -77,7 +78,8 @@ func wrap(text string, size, width float64, maxLines int) []string {
 			if r == ' ' || isWide(r) && !unicode.IsPunct(r) {
 				cut = i
 			}
-			if used += textWidth(string(r), size); used > width {
+			used += textWidth(string(r), size)
+			if used > width {
 				break
 			}
 		}

@@ -44,7 +44,9 @@ func (d *diagram) layOutBanners() (rows int) {
 			}
 			for row := range maxBannerRows {
 				if used.claim(area{b.left - 8, float64(row), b.left + width + 8, float64(row + 1)}) {
-					b.text, b.row, rows = text, row, max(rows, row+1)
+					b.text = text
+					b.row = row
+					rows = max(rows, row+1)
 					break
 				}
 			}
@@ -138,7 +140,8 @@ func (d *diagram) operations(workload bool) {
 		if op.Workload != workload {
 			continue
 		}
-		x, y, text := d.x(op.Invoked), d.lanes[op.Client.String()], d.operationText(&op)
+		x, y := d.x(op.Invoked), d.lanes[op.Client.String()]
+		text := d.operationText(&op)
 		if !workload {
 			d.label(x-6, y, labelSize, d.client, text, below, above, below+17)
 		} else if a := textArea(x, y+below, text+"  ", smallSize); a.right < timeWidth && d.used.claim(a) {

@@ -67,7 +67,8 @@ func (o *Options) warning(c *sim.Cluster, broken raft.RuleSet) string {
 	room, more := namesRoom, 0
 	for _, r := range off {
 		name := o.Words.T("rule." + r + ".name")
-		if room -= letters(name); room < 0 && len(names) > 0 {
+		room -= letters(name)
+		if room < 0 && len(names) > 0 {
 			more++
 			continue
 		}

@@ -120,7 +120,10 @@ func play(meter *budget.Meter, start sim.Scenario, moves []sim.Action, until raf
 		p.seen[g.condition] = true
 		meter.Spend(goalCost)
 		if g.key != "" && len(moves) > 0 {
-			g.Event, g.At, g.moves, g.algorithm = e.Seq, e.At, made, start.Config.Algorithm
+			g.Event = e.Seq
+			g.At = e.At
+			g.moves = made
+			g.algorithm = start.Config.Algorithm
 			g.explain(e)
 			p.goals = append(p.goals, g)
 		}

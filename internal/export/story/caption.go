@@ -38,7 +38,8 @@ func (r *recorder) summarize(e *sim.Event) {
 		if isTimeout && !slices.Contains(s.timedOut, e.Server.String()) {
 			s.timedOut, s.timedOutAt = append(s.timedOut, e.Server.String()), e.At
 		}
-		if s.outcome = ""; len(s.timedOut) > 1 {
+		s.outcome = ""
+		if len(s.timedOut) > 1 {
 			s.last = r.words.T("ui.picture.timedOutTogether", i18n.A("servers", s.timedOut))
 			return
 		}

@@ -130,7 +130,9 @@ func (s Story) Flipped(ctx context.Context) (Story, error) {
 			return s, err
 		}
 	}
-	run.Actions, run.Until, run.Hash = possible, s.end(), ""
+	run.Actions = possible
+	run.Until = s.end()
+	run.Hash = ""
 	s.Scenario = run
 	return s, nil
 }

@@ -23,7 +23,9 @@ func (s Story) UsefulSwitches(ctx context.Context) ([]string, error) {
 	useful := []string{}
 	for _, w := range possibleSwitches(s.Scenario.Config.Algorithm) {
 		if meter.Left()-cost > reserve {
-			w.at, w.Chapters, s.Switch = s.From, s.Chapters, &w
+			w.at = s.From
+			w.Chapters = s.Chapters
+			s.Switch = &w
 			var other uint64
 			flipped, err := s.Flipped(ctx)
 			if err == nil {

@@ -74,7 +74,8 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 	}
 	if o.run != nil {
 		d.Servers, d.Recorded = o.run.Servers, int64(o.run.Until)
-		if d.Keyframe = string(h.poster(r.Context(), o)); d.Keyframe != "" {
+		d.Keyframe = string(h.poster(r.Context(), o))
+		if d.Keyframe != "" {
 			d.Picture = "/embed.svg?" + r.URL.Query().Encode()
 		}
 		d.Printer = printer.Of(o.run.Begin().Algorithm)

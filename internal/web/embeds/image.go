@@ -30,7 +30,9 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	}
 	printer := course.Printer(r, o.lesson)
 	style := picture.Options{Dark: o.appearance.Theme == "dark", Words: printer}
-	title, servers, image := printer.T("ui.title"), o.servers, ""
+	title := printer.T("ui.title")
+	servers := o.servers
+	var image string
 	cache := "public, max-age=3600"
 	switch {
 	case o.lesson != nil:

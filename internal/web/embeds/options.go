@@ -75,7 +75,8 @@ func (h *Handlers) parseOptions(ctx context.Context, l *lesson.Lesson, query url
 			return o, fmt.Errorf(`%w: a lesson can't be combined with "scenario"`, httpx.ErrBadRequest)
 		}
 	}
-	if o.step = query.Get("step"); o.step != "" && o.lesson == nil {
+	o.step = query.Get("step")
+	if o.step != "" && o.lesson == nil {
 		return o, fmt.Errorf(`%w: "step" requires a lesson, for example /embed/election?step=first`, httpx.ErrBadRequest)
 	}
 	if len(query.Get("reached")) > maxReached {

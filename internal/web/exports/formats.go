@@ -42,7 +42,8 @@ var (
 		name: "sequence.mmd", mime: "text/vnd.mermaid; charset=utf-8", cost: eventCost{routine: 2, other: 14},
 		newExporter: func(r *http.Request, excerpt *timeline.Excerpt, span timeRange) exporter {
 			m := export.NewMermaid(excerpt.StartConfig())
-			m.From, m.To, m.Heartbeats = span.from, span.to, r.URL.Query().Get("heartbeats") == "1"
+			m.From, m.To = span.from, span.to
+			m.Heartbeats = r.URL.Query().Get("heartbeats") == "1"
 			if m.Heartbeats {
 				return meteredExporter{m, budget.From(r.Context())}
 			}

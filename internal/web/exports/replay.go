@@ -26,8 +26,9 @@ func (c eventCost) of(e *sim.Event) budget.Units {
 		return c.routine
 	case sim.Sent, sim.Delivered:
 		m := e.Message
-		if m.Raft.Kind == raft.AppendEntries && len(m.Raft.Entries) == 0 || m.Raft.Kind == raft.AppendEntriesReply ||
-			m.Paxos != nil && m.Paxos.Kind == paxos.Chosen && len(m.Paxos.Entries) == 0 {
+		isHeartbeat := m.Raft.Kind == raft.AppendEntries && len(m.Raft.Entries) == 0
+		isPaxosHeartbeat := m.Paxos != nil && m.Paxos.Kind == paxos.Chosen && len(m.Paxos.Entries) == 0
+		if isHeartbeat || isPaxosHeartbeat || m.Raft.Kind == raft.AppendEntriesReply {
 			return c.routine
 		}
 	}
