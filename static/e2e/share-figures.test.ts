@@ -80,13 +80,18 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
   await format.selectOption("webm");
   const webm = await saved(dialog.getByRole("button", { name: "WebM" }));
   assert.equal(webm.name, "raft-animation-en-light.webm");
+  await format.selectOption("svg");
+  const svg = String((await saved(dialog.getByRole("button", { name: "SVG" }))).bytes);
+  const frames = svg.match(/>[\d.]+\sms</g)?.length ?? 0;
+  const seconds = Number(/dur="(\d+)s"/.exec(svg)?.[1]);
+  assert.ok(frames > 16, "a vote request and its reply get eight frames each");
 
   // The browser's own decoders read both. A file URL is a secure context, which ImageDecoder needs.
   await fromDisk(dialog.page(), async (page) => {
     const decoded = (await page.evaluate(
       `(${decode})(${JSON.stringify([gif, webm].map(({ bytes }) => bytes.toString("base64")))})`,
     )) as { frames: number; gifSeconds: number; caption: number; videoWidth: number; videoSeconds: number };
-    assert.ok(decoded.frames > 100 && decoded.gifSeconds > 10, JSON.stringify(decoded));
+    assert.deepEqual([decoded.frames, Math.round(decoded.gifSeconds)], [frames, seconds]);
     assert.ok(decoded.caption > 500, `the last frame has no caption: ${JSON.stringify(decoded)}`);
     assert.ok(decoded.videoWidth === 600 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
   });
