@@ -56,6 +56,14 @@ test("a panel opens without moving the card or the ring, and its main content is
   const intent = { kind: "selectMessage", message: sent.id };
   await page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
   assert.deepEqual(await hidden(page, "pg-message dd"), []);
+
+  // In a tall window, the card is shorter than the panels.
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  assert.deepEqual(await hidden(page, ".moves .press"), []);
+  const moves = await page.locator(".moves").boundingBox();
+  await v.closeSheet();
+  await page.locator("pg-inspector").waitFor({ state: "hidden" });
+  assert.deepEqual(await page.locator(".moves").boundingBox(), moves);
 });
 
 test("panels that don't fit together become tabs, with the last one in front", async ({ program, visit }) => {

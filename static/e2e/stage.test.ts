@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { Learner } from "./support/learner";
 import { Session } from "./support/playground";
 import { stageProblems } from "./support/stage";
 import { type Stage, suite } from "./support/suite";
@@ -248,6 +249,13 @@ test("on a phone, the side-by-side page opens on two rings, with its heading and
   const [heading, move] = [await boxOf(page.locator("h1")), await boxOf(page.locator(".moves .press").first())];
   assert.ok(heading.y + heading.height <= move.y && move.y + move.height <= phone.height);
   assert.deepEqual(await stageProblems(page), []);
+});
+
+test("the lesson about applying an entry shows which server has applied it", async (stage) => {
+  const { page } = await openStep(stage, "replication/command", desktop);
+  await new Learner(page).playUntil(({ id }) => id.includes("The leader applies the entry"));
+  const applied = page.locator(".applied-value:visible", { hasText: /^1$/ });
+  assert.equal(await applied.getAttribute("data-of"), "S1");
 });
 
 test("no line shows through an old leader's name in a step that hides the timers", async (stage) => {
