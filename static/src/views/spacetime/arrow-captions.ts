@@ -2,12 +2,11 @@
 // otherwise left of requests and right of replies. A short arrow can also have it just past its outer end.
 
 import { isReply } from "../shared/glyph";
-import type { Writer } from "./captions";
 import type { Fan } from "./fans";
 import { colorOf } from "./palette";
 import { barHeight, type DrawnArrow, foot, gutter, type Picture } from "./picture";
 import type { Caption, Extent, Row } from "./row";
-import { messageText } from "./wordings";
+import { messageText, type Writer } from "./wordings";
 
 /** With more in view than this, a picture is about the pattern, and words would hide it. */
 const mostArrows = 160;
