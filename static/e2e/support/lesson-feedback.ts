@@ -43,7 +43,9 @@ export async function solveUnaided(page: Page, deck: Deck): Promise<void> {
   );
   const made: Command[] = [];
   const { step } = await learner.playUntil("task");
-  const look = (): Promise<string> => learner.card.innerText();
+  // A timed challenge's card doesn't count moves, so there the picture has to show them.
+  const look = async (): Promise<string> =>
+    deck.maxTime === undefined ? learner.card.innerText() : (await page.screenshot()).toString("base64");
   for (;;) {
     const card = await learner.settled();
     if (card.step !== step || ["score", "summary"].includes(card.kind)) break;
