@@ -73,7 +73,7 @@ bundle() {
   generate
 }
 
-# generate runs the Go tests whose output the bundles read. Those name each test by its command: see src/run/go-output.ts.
+# generate runs the Go tests whose output the bundles read. Those name each test by its command: see src/testkit/go-output.ts.
 # The output goes into this run's own folder, so it is never stale, and no other process writes there.
 generate() {
   local package test packages=() tests=

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Page } from "playwright-core";
-import { edited, mistakes, ours, verdictOf, zipOf } from "../src/build/fixtures";
+import { edited, mistakes, ours, verdictOf, zipOf } from "../src/testkit/build-fixtures";
 import { noViolationsInBothThemes } from "./support/axe";
 import { openStage, paste, verdict } from "./support/build";
 import { type Lang, words } from "./support/catalogue";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { Lab } from "../src/testkit/lab-traces";
 import { sampleOf } from "../src/trace/fixtures";
-import { Lab } from "../src/trace/lab";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";

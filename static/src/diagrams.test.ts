@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createContext, runInContext } from "node:vm";
 
-import { fewer } from "./short";
+import { fewer } from "./testkit/short";
 
 const data = "../raft/export/testdata";
 

@@ -28,7 +28,10 @@ const folders = [
   "build", // Build your own Raft: the editor, and the simulator that checks a learner's code
   "bundles", // the scripts of the pages that show a cluster
   ".", // the scripts that pages load: see bundle.ts
+  "testkit", // test support, which comes last so that the product can't import it
 ];
+
+const goldens = join("run", "goldens.ts");
 
 const files = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
 
@@ -49,11 +52,20 @@ test("no file imports in a circle", () => {
 test("no folder imports from one that stands after it", () => {
   const floor = (file: string): number => folders.indexOf(file.includes(sep) ? (file.split(sep)[0] ?? "") : ".");
   const upwards = files
-    .filter((file) => !file.endsWith(".test.ts"))
+    .filter((file) => !isForTests(file))
     .flatMap((file) => (imports.get(file) ?? []).filter((imported) => floor(imported) > floor(file)).map((imported) => `${file} → ${imported}`));
   assert.deepEqual(upwards, []);
   assert.deepEqual(files.filter((file) => floor(file) < 0), [], "folders without a place in the order");
 });
+
+test("only tests import the golden runs, which depend on the test kit", () => {
+  const importers = files.filter((file) => imports.get(file)?.includes(goldens));
+  assert.deepEqual(importers.filter((file) => !isForTests(file)), []);
+});
+
+function isForTests(file: string): boolean {
+  return file.endsWith(".test.ts") || file === goldens || dirname(file) === "testkit";
+}
 
 function importsOf(file: string): readonly string[] {
   const text = readFileSync(join("src", file), "utf8");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { Browser } from "playwright-core";
-import { mistakes, ours, readIndex, zipOf } from "../../src/build/fixtures";
+import { mistakes, ours, readIndex, zipOf } from "../../src/testkit/build-fixtures";
 import { openStage, paste } from "../support/build";
 
 type Times = { readonly verdicts: number[]; readonly keys: number[] };

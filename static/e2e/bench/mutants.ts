@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { type AnyNode, parse } from "acorn";
 import { full } from "acorn-walk";
-import { verdictOf } from "../../src/build/fixtures";
+import { verdictOf } from "../../src/testkit/build-fixtures";
 
 const swaps: Readonly<Record<string, readonly string[]>> = {
   "<": ["<=", ">"],

@@ -1,7 +1,7 @@
 // The main screens, for the manual.
 
 import type { Page } from "playwright-core";
-import { mistakes } from "../../src/build/fixtures";
+import { mistakes } from "../../src/testkit/build-fixtures";
 import { openStage, paste } from "../support/build";
 import { Learner } from "../support/learner";
 import type { State } from "../support/stream";

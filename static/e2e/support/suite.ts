@@ -6,7 +6,7 @@ import { mkdir } from "node:fs/promises";
 import { after } from "node:test";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import type { Panel } from "../../src/browser/panels";
-import { isShort } from "../../src/short";
+import { isShort } from "../../src/testkit/short";
 import { noViolationsAtTheEnd } from "./axe";
 import type { Lang } from "./catalogue";
 import { launch } from "./chromium";

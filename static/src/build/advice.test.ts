@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
-
-import { fewer, isShort } from "../short";
+import { leftovers, mistakes, ours, readIndex, rewritten, verdictOf } from "../testkit/build-fixtures";
+import { fewer, isShort } from "../testkit/short";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { firstMisstep } from "./engine/causes/misstep";
@@ -14,7 +14,6 @@ import { replay } from "./engine/replay";
 import { sizeOf } from "./engine/scenario";
 import { scenariosOf } from "./engine/stages";
 import { World } from "./engine/world";
-import { leftovers, mistakes, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { advice, headline, story } from "./story";
 
 const english = translator(en, "en");

@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
-
-import { fewer, isShort } from "../short";
+import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "../testkit/build-fixtures";
+import { fewer, isShort } from "../testkit/short";
 import { Program } from "./engine/program";
 import { phraseOf, playScenario, sizeOf } from "./engine/scenario";
 import { extrasOf, hasReached, scenariosOf, stages } from "./engine/stages";
 import { World } from "./engine/world";
-import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "./fixtures";
 
 for (let stage = 1; stage <= stages.length; stage++) {
   const skip = isShort && stage > 3;

@@ -3,7 +3,8 @@ import test from "node:test";
 
 import { isWrong } from "../run/answers";
 import { reduce } from "../run/reducer";
-import { isShort } from "../short";
+import { edited, leftovers, ours, readIndex, rewritten, verdictOf } from "../testkit/build-fixtures";
+import { isShort } from "../testkit/short";
 import { type Command, checkFrame, type Event } from "../wire/protocol";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -13,7 +14,6 @@ import { measure, metricNames, reached } from "./engine/metrics";
 import { stormPlan } from "./engine/plan";
 import { Program } from "./engine/program";
 import { type Replay, replay } from "./engine/replay";
-import { edited, leftovers, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { stubsFor } from "./solution";
 import { headline, story } from "./story";
 

@@ -2,10 +2,9 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-
-import { isShort } from "../short";
+import { edited, ours, verdictOf } from "../testkit/build-fixtures";
+import { isShort } from "../testkit/short";
 import { type Answer, Service } from "./engine/service";
-import { edited, ours, verdictOf } from "./fixtures";
 
 function gradeOf(source: string): Answer {
   const service = new Service();

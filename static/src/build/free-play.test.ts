@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-
-import { isShort } from "../short";
+import { ours } from "../testkit/build-fixtures";
+import { isShort } from "../testkit/short";
 import type { Command } from "../wire/protocol";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { Program } from "./engine/program";
 import { replay } from "./engine/replay";
 import { Service } from "./engine/service";
-import { ours } from "./fixtures";
 import { clientCommands, Player } from "./player";
 import { requestTitles, titleAt } from "./request-titles";
 

@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { edited, ours, verdictOf } from "../testkit/build-fixtures";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { Service } from "./engine/service";
-import { edited, ours, verdictOf } from "./fixtures";
 import { headline } from "./story";
 
 const problemOf = (source: string) => new Service().answer({ do: "check", source, stage: 1, last: undefined }).problem;

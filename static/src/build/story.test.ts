@@ -4,14 +4,14 @@ import test from "node:test";
 
 import enLab from "../../../web/i18n/locales/en/lab.json";
 import { reduce } from "../run/reducer";
-import { isShort } from "../short";
+import { edited, mistakes, ours, verdictOf } from "../testkit/build-fixtures";
+import { isShort } from "../testkit/short";
 import { type Command, checkFrame } from "../wire/protocol";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { Program } from "./engine/program";
 import { type Replay, replay } from "./engine/replay";
 import { extrasOf, scenariosOf, stages } from "./engine/stages";
-import { edited, mistakes, ours, verdictOf } from "./fixtures";
 import { advice, headline, requirement, story, wrongReplyAt } from "./story";
 
 const english = translator({ ...en, ...enLab }, "en");

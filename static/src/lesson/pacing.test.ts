@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as idle } from "node:timers/promises";
 
-import { outputLines } from "../run/go-output";
+import { outputLines } from "../testkit/go-output";
 import type { Command } from "../wire/protocol";
 import type { Deck } from "./deck";
 import type { Step } from "./lesson";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { isShort } from "../short";
+import { isShort } from "../testkit/short";
 import type { Event } from "../wire/protocol";
 import { backfill, eventsPerSlice, longestOwnRun } from "./backfill";
 import { server, state } from "./fixtures";

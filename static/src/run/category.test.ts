@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { outputLines } from "../testkit/go-output";
 import { isFault, isRepair } from "./category";
-import { outputLines } from "./go-output";
 
 test("the page and the server agree on which events of the recorded runs are faults and repairs", () => {
   const lines = outputLines("go test ./internal/clusterfacts -run TestCategoriesOfRecordedRuns", "categories.ndjson");

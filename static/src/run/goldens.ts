@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { isObject } from "../wire/json";
 import { checkFrame, parseTold } from "../wire/protocol";
 import type { Command, Event, State } from "../wire/protocol";
-import { outputFolder, outputLines } from "./go-output";
+import { outputFolder, outputLines } from "../testkit/go-output";
 import type { Recorded } from "./past";
 
 export type GoldenLine =

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import test from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
-import { isShort } from "../short";
+import { isShort } from "../testkit/short";
 import type { Entry, Event, Message, Server, State } from "../wire/protocol";
 import { type Copies, copiesOf, pendingWrite } from "./copies";
 import * as fixtures from "./fixtures";

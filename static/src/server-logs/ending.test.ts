@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-
+import { read, sample, story } from "../testkit/sample-logs";
 import { sentencesOf } from "../views/server-logs/sentences";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import type { Account } from "./account";
-import { read, sample, story } from "./samples";
 
 function headline(account: Account | undefined): string | undefined {
   assert.ok(account);

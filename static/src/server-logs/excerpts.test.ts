@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-
-import { isShort } from "../short";
+import { folder, read, sample, story } from "../testkit/sample-logs";
+import { isShort } from "../testkit/short";
 import { sentencesOf } from "../views/server-logs/sentences";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import type { Account } from "./account";
-import { folder, read, sample, story } from "./samples";
 
 type Line = { readonly text: string; readonly second: number };
 

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { isShort } from "../short";
+import { folder, read, sample, stories } from "../testkit/sample-logs";
+import { isShort } from "../testkit/short";
 import { Checker } from "../trace/report";
 import { inBothLanguages } from "../words/in-both-languages";
-import { folder, read, sample, stories } from "./samples";
 
 const samples = [...Object.keys(stories).map(sample), [readFileSync(`${folder}/etcd-raft.ndjson`, "utf8")]];
 const junk = ['"', "{", "}", "\\", "\n", "\x1b[", "\0", "9".repeat(30), "-1", "null", "[]", "{}", "__proto__", ":"];

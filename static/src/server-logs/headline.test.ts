@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-
-import { isShort } from "../short";
+import { read, sample, stories } from "../testkit/sample-logs";
+import { isShort } from "../testkit/short";
 import { sentencesOf } from "../views/server-logs/sentences";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import type { Account } from "./account";
 import { Importer } from "./importer";
-import { read, sample, stories } from "./samples";
 
 function paste(...lines: string[]): Account | undefined {
   const importer = new Importer();

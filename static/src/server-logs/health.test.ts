@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { isShort } from "../short";
+import { read, sample, stories, story } from "../testkit/sample-logs";
+import { isShort } from "../testkit/short";
 import { LogFile } from "./log-file";
-import { read, sample, stories, story } from "./samples";
 
 const log = (...lines: string[]): string =>
   lines.map((text, i) => `2026-01-01T10:00:${10 + i}.000Z ${text}\n`).join("");

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { isShort } from "../short";
+import { folder, read, sample, stories, story } from "../testkit/sample-logs";
+import { isShort } from "../testkit/short";
 import { Reader } from "../trace/reader";
 import { Checker } from "../trace/report";
 import type { State } from "../wire/protocol";
 import type { Account } from "./account";
-import { folder, read, sample, stories, story } from "./samples";
 import { isOwnTrace } from "./sniff";
 
 const linesOf = (text: string): string[] => text.trimEnd().split("\n");

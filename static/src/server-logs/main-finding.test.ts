@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-
+import { read, sample, story } from "../testkit/sample-logs";
 import type { Account } from "./account";
-import { read, sample, story } from "./samples";
 
 const journal = (...lines: string[]): string => lines.map((line) => `Mar 04 10:20:30 host-a ${line}\n`).join("");
 const follower = "etcd[400]: aaaa000000000001 became follower at term 12";

@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-
+import { folder, read, sample, stories } from "../testkit/sample-logs";
 import type { Account } from "./account";
 import { isSameCluster } from "./same-cluster";
-import { folder, read, sample, stories } from "./samples";
 
 const alone = (name: string): Account[] => sample(name).map((log) => read(log) as Account);
 

@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import test from "node:test";
+import { read, story } from "../testkit/sample-logs";
 import { inBothLanguages } from "../words/in-both-languages";
 import type { Account, Change } from "./account";
 import { causes, exampleOf } from "./diagnoses";
 import { Importer } from "./importer";
-import { read, story } from "./samples";
 
 const at = (second: number): string => new Date(Date.UTC(2026, 0, 1, 10, 0, 0, second * 1000)).toISOString();
 const etcd = (second: number, text: string): string => `${at(second)} ${/ \| /.test(text) ? "" : "I | "}${text}\n`;

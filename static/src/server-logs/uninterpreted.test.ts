@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { read, story } from "../testkit/sample-logs";
 import type { Account } from "./account";
-import { read, story } from "./samples";
 
 const log = (...lines: string[]) => lines.map((text, i) => `2026-01-01T10:00:${10 + i}.000Z ${text}\n`).join("");
 const warnings = (account: Account | undefined) =>

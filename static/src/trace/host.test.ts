@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { Store } from "../run/store";
-import { isShort } from "../short";
+import { isShort } from "../testkit/short";
 import { checkFrame } from "../wire/protocol";
 import type { Command, Frame } from "../wire/protocol";
 import { en } from "../words/catalogue";

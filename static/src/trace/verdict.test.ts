@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-
-import { isShort } from "../short";
+import { Lab, reportOf } from "../testkit/lab-traces";
+import { isShort } from "../testkit/short";
 import { sampleOf } from "./fixtures";
-import { Lab, reportOf } from "./lab";
 import { Reader } from "./reader";
 
 const summed = (text: string): readonly string[] =>

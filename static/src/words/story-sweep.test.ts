@@ -12,7 +12,7 @@ import { state as anyState } from "../run/fixtures";
 import { Past } from "../run/past";
 import { workingLeader } from "../run/reach";
 import { reduce } from "../run/reducer";
-import { isShort } from "../short";
+import { isShort } from "../testkit/short";
 import type { Command, Event, Micros, State } from "../wire/protocol";
 import { en } from "./catalogue";
 import { translator } from "./i18n";

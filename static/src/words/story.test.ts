@@ -12,12 +12,12 @@ import { reduce } from "../run/reducer";
 import { splitVote } from "../run/situation";
 import { Chronicle } from "../run/story/chronicle";
 import type { Line } from "../run/story/plot";
-import { isShort } from "../short";
+import { isShort } from "../testkit/short";
+import { type Run, verdicts } from "../testkit/story-conditions";
 import { captionOf } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
 import { placeOfPoint, storyteller, type ToldStory, tell } from "./story";
-import { type Run, verdicts } from "./story-conditions";
 
 /** What a line says that it didn't say before it was extended. */
 function addition(line: Line, replaced: readonly Line[]): Line {

@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
-
-import { isShort } from "../../short";
+import { zipOf } from "../../testkit/build-fixtures";
+import { isShort } from "../../testkit/short";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { Random } from "../engine/random";
-import { zipOf } from "../fixtures";
 import { contentsOf, type Item } from "./files";
 import { rosterOf } from "./roster";
 import { limits, readClass } from "./submissions";

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { edited, ours } from "../../testkit/build-fixtures";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { edited, ours } from "../fixtures";
 import { solution, stubsFor } from "../solution";
 import { type Entry, rosterOf } from "./roster";
 import { counted, csv, problemInStage, problemOf, progressOf, type Result, type Row, regrouped, rowsOf } from "./table";

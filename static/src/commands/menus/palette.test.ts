@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { deeds } from "../../run/goldens";
-import { fewer } from "../../short";
+import { fewer } from "../../testkit/short";
 import type { Command } from "../../wire/protocol";
 import type { Context } from "../context";
 import { acting } from "../context-fixture";

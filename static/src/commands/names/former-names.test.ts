@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { server, state } from "../../run/fixtures";
-import { fewer } from "../../short";
+import { fewer } from "../../testkit/short";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { acting } from "../context-fixture";

@@ -1,4 +1,4 @@
-// What an ending can say. Each kind has a text in the catalogs, and a condition in words/story-conditions.ts.
+// What an ending can say. Each kind has a text in the catalogs, and a condition in testkit/story-conditions.ts.
 
 import type { Micros, State } from "../../wire/protocol";
 import type { Claim, Line } from "./plot";

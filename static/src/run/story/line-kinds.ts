@@ -1,4 +1,4 @@
-// The kinds of line that a story can have. Each has a text in the catalogs, and a condition in words/story-conditions.ts.
+// The kinds of line that a story can have. Each has a text in the catalogs, and a condition in testkit/story-conditions.ts.
 
 /** "event" is told in the event's own sentence. */
 export type Deed =

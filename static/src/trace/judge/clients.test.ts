@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import type { Event } from "../../wire/protocol";
 import { Judge } from "./judge";
 

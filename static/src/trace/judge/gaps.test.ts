@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { golden, runs as told } from "../../run/goldens";
-import { fewer, isShort } from "../../short";
+import { fewer, isShort } from "../../testkit/short";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { Lines } from "../parse/lines";

@@ -2,10 +2,9 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { Lab, reportOf } from "../../testkit/lab-traces";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { Lab, reportOf } from "../lab";
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -12,7 +12,7 @@ import type { Pointer, Scene } from "../../lesson/scene";
 import { baseOf, lastIndex } from "../../run/logs";
 import type { Extent, Outline } from "../../run/outline";
 import { Past } from "../../run/past";
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import { Lines } from "../../trace/parse/lines";
 import { type Part, partsOf } from "../../trace/parts";
 import type { State } from "../../wire/protocol";

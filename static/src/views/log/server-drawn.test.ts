@@ -7,10 +7,10 @@ import test from "node:test";
 import type { TemplateResult } from "lit-html";
 
 import { conditionOf } from "../../run/condition";
-import { outputLines } from "../../run/go-output";
 import { ofCluster } from "../../run/membership";
 import { Past } from "../../run/past";
-import { isShort } from "../../short";
+import { outputLines } from "../../testkit/go-output";
+import { isShort } from "../../testkit/short";
 import type { State } from "../../wire/protocol";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";

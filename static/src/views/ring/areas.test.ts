@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { cutsBetween } from "../../run/fixtures";
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import { areas, outline } from "./areas";
 import type { Piece } from "./areas";
 import { stage } from "./geometry";

@@ -3,7 +3,7 @@ import test from "node:test";
 
 import { server, state } from "../../run/fixtures";
 import { Past } from "../../run/past";
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import type { Server } from "../../wire/protocol";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";

@@ -8,7 +8,7 @@ import { server, state } from "../../run/fixtures";
 import { golden, goldens } from "../../run/goldens";
 import { Past } from "../../run/past";
 import { reduce } from "../../run/reducer";
-import { fewer, isShort } from "../../short";
+import { fewer, isShort } from "../../testkit/short";
 import type { Flight, State } from "../../wire/protocol";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";

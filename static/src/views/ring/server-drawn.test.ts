@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { outputLines } from "../../run/go-output";
+import { outputLines } from "../../testkit/go-output";
 import { stage } from "./geometry";
 import { seats } from "./sides";
 

@@ -4,7 +4,7 @@ import test from "node:test";
 import { golden, goldens } from "../../run/goldens";
 import { Past } from "../../run/past";
 import { chaptersOf, isOfOtherRequest, isPlotTurn, turnsOf } from "../../run/story/chapters";
-import { fewer, isShort } from "../../short";
+import { fewer, isShort } from "../../testkit/short";
 import { limits } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
 import { en, zh } from "../../words/catalogue";

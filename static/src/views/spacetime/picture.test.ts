@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { state } from "../../run/fixtures";
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import type { Event, Message } from "../../wire/protocol";
 import { Chart } from "./chart";
 import { fingerReach, hit, mouseReach } from "./hit";

@@ -9,7 +9,7 @@ import test from "node:test";
 import { lastIndex } from "../../run/logs";
 import { workingLeader } from "../../run/reach";
 import { reduce } from "../../run/reducer";
-import { isShort } from "../../short";
+import { isShort } from "../../testkit/short";
 import type { Command, Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import type { Lab } from "../../lab";
+import type { Lab } from "../../../testkit/lab-traces";
 import type { Run } from "./support.test";
 import {
   a,

@@ -1,6 +1,6 @@
 // Entries that are committed too early, or never.
 
-import type { Lab } from "../../lab";
+import type { Lab } from "../../../testkit/lab-traces";
 import type { Fields, Run } from "./support.test";
 import { a, after, applies, b, entry, finds, noAgreement, replicated } from "./support.test";
 

@@ -3,12 +3,11 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { Lab, reportOf } from "../../../testkit/lab-traces";
+import { unworded } from "../../../testkit/worded-findings";
 import { en, zh } from "../../../words/catalogue";
 import { translator } from "../../../words/i18n";
-import { Lab, reportOf } from "../../lab";
 import type { Finding } from "../../report";
-import { unworded } from "../../worded";
 
 export type Fields = Readonly<Record<string, unknown>>;
 export type Run = (lab: Lab) => unknown;

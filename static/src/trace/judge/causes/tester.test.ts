@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { Lab, reportOf } from "../../lab";
+import { Lab, reportOf } from "../../../testkit/lab-traces";
 import type { Fields } from "./support.test";
 import {
   a,

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { Lab, reportOf } from "../../lab";
+import { Lab, reportOf } from "../../../testkit/lab-traces";
 import { a, after, b, brief, entry, entryOf, replicated } from "./support.test";
 
 test("state that the tracer takes back accuses nobody, even earlier in the run", () => {

@@ -2,11 +2,10 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-
+import { Lab, reportOf } from "../../../testkit/lab-traces";
+import { unworded } from "../../../testkit/worded-findings";
 import { en, zh } from "../../../words/catalogue";
 import { translator } from "../../../words/i18n";
-import { Lab, reportOf } from "../../lab";
-import { unworded } from "../../worded";
 import { stallSections } from "../finding";
 
 const languages = [translator(en, "en"), translator(zh, "zh-Hans")];

@@ -1,8 +1,8 @@
 // Writes traces for tests, the way an instrumented 6.5840 solution prints them: a reply has its request's id and no
 // term, and a disconnected server's messages simply never arrive.
 
-import type { Report } from "./report";
-import { Checker } from "./report";
+import type { Report } from "../trace/report";
+import { Checker } from "../trace/report";
 
 type Fields = Readonly<Record<string, unknown>>;
 

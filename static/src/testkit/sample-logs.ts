@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 
-import type { Account } from "./account";
-import { Importer } from "./importer";
+import type { Account } from "../server-logs/account";
+import { Importer } from "../server-logs/importer";
 
 export const folder = "src/server-logs/testdata";
 

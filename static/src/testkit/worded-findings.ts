@@ -1,7 +1,7 @@
 // Checks, for tests, that a finding can be put into words.
 
-import type { Fields } from "./judge/finding";
-import type { Finding } from "./report";
+import type { Fields } from "../trace/judge/finding";
+import type { Finding } from "../trace/report";
 
 type Language = { first(keys: readonly string[], fields: Fields): string | undefined };
 

@@ -1,15 +1,14 @@
 // For tests and benchmarks: our solution with classic mistakes in it.
 
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
-
+import { check } from "../build/engine/check";
+import { attempt } from "../build/engine/failure";
+import type { Plan } from "../build/engine/plan";
+import { Program } from "../build/engine/program";
+import type { Answer } from "../build/engine/service";
+import { solution } from "../build/solution";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
-import { check } from "./engine/check";
-import { attempt } from "./engine/failure";
-import type { Plan } from "./engine/plan";
-import { Program } from "./engine/program";
-import type { Answer } from "./engine/service";
-import { solution } from "./solution";
 
 export function ours(stage = 8): string {
   return solution(stage, translator(en, "en"));
