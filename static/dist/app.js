@@ -1,1 +1,1 @@
-import{od as r,ud as a,vd as t}from"./chunk-4FKDYQUW.js";await a();t(r());
+import{Ad as t,td as r,zd as a}from"./chunk-SOHIUXXE.js";await a();t(r());
