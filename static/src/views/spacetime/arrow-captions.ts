@@ -13,6 +13,9 @@ const mostArrows = 160;
 
 const lineHeight = 12;
 
+/** Closer words would read as one phrase, such as "x=6 rejected" for a write next to an unrelated refusal. */
+const wordGap = 18;
+
 type Spot = Extent & { readonly y: number };
 
 /** The rows must have their own captions already. Requests choose before replies. */
@@ -25,7 +28,7 @@ export function arrowCaptions(picture: Picture, rows: readonly Row[], { words, w
   const isFree = (spot: Spot): boolean => {
     const { left, right, y } = spot;
     if (left <= gutter || right >= size.width || y > size.height - foot - 4) return false;
-    if (placed.some((one) => Math.abs(one.y - y) < lineHeight && touch(one, spot))) return false;
+    if (placed.some((one) => Math.abs(one.y - y) < lineHeight && touch(one, spot, wordGap))) return false;
     if (rows.some((row) => isInTheWay(row, spot))) return false;
     return news.filter((one) => passesThrough(one, spot)).length <= 1;
   };
@@ -74,8 +77,8 @@ function longestByFan(arrows: readonly DrawnArrow[]): ReadonlyMap<Fan, DrawnArro
   return fans;
 }
 
-function touch(a: Extent, b: Extent): boolean {
-  return a.left < b.right + 3 && b.left < a.right + 3;
+function touch(a: Extent, b: Extent, gap = 3): boolean {
+  return a.left < b.right + gap && b.left < a.right + gap;
 }
 
 function passesThrough(arrow: DrawnArrow, { left, right, y }: Spot): boolean {

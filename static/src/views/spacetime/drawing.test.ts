@@ -153,3 +153,24 @@ test("a violation's ring doesn't cover a leader's name", () => {
   const name = captionsOf(made, writer, Infinity, [ring]).find(({ text }) => text.startsWith("leader"));
   assert.ok(name && name.left > ring.x + 10);
 });
+
+test("the labels of two arrows never read as one phrase", () => {
+  const gaps: number[] = [];
+  for (const name of goldens) {
+    const events = golden(name).flatMap((line) => ("event" in line ? line.event : []));
+    const chart = new Chart(baseOf(name), 0);
+    for (const event of events) chart.add(event);
+    const end = events.at(-1)?.at ?? 0;
+    const { position } = chart.folds.axis(end);
+    const span = 16 * chart.folds.hop;
+    for (let start = position(0); start < position(end); start += span) {
+      const made = picture(chart, { start, span, follows: false }, { width: gutter + 704, height: 190 }, "folded", end);
+      const labels = captionsOf(made, writer, end).filter(({ isOnArrow }) => isOnArrow);
+      for (const a of labels) {
+        gaps.push(...labels.filter((b) => b.y === a.y && b.left > a.left).map((b) => b.left - a.right));
+      }
+    }
+  }
+  assert.ok(gaps.length > 20);
+  assert.ok(Math.min(...gaps) >= writer.widthOf("   "), `two labels are ${Math.min(...gaps)} px apart`);
+});
