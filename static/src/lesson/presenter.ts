@@ -8,6 +8,9 @@ import type { Stop } from "./trail";
 
 const storageKey = "pg-presenter";
 
+/** The name under which this page has announced a card, also if storage is blocked. */
+let ownName: string | undefined;
+
 export type Presented = {
   readonly spot: Spot | undefined;
   /** Where Explore returns to, or the card before a score or summary, which tells whether the solution was shown. */
@@ -34,6 +37,11 @@ export function presented(announced = ""): Presented {
   return { spot: parseSpot(spot), left: parseSpot(left), by };
 }
 
+export function isFromAnotherTab(announced: string | undefined): boolean {
+  const { by } = presented(announced);
+  return by !== undefined && by !== (ownName ?? recallPageName());
+}
+
 /** The name of the last page that announced a card in this tab, or in the tab that this one duplicates. */
 export function recallPageName(): string | null {
   try {
@@ -44,6 +52,7 @@ export function recallPageName(): string | null {
 }
 
 export function rememberPageName(name: string): void {
+  ownName = name;
   try {
     sessionStorage.setItem(storageKey, name);
   } catch {

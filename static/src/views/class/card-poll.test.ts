@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { presenting } from "../../lesson/presenter";
+import { presenting, rememberPageName } from "../../lesson/presenter";
 import type { Question } from "../../wire/class";
 import type { Model } from "../model";
 import { CardPoll } from "./card-poll";
@@ -60,8 +60,9 @@ test("paging back to an earlier step asks its question again only if nobody vote
 test("only the tab that presents opens the poll, and taking over doesn't open it again", () => {
   const { sent, show } = teacher();
   show("a", "card/0/0 lectern", undefined);
-  show("a", presenting("card/0/0", undefined), undefined);
+  rememberPageName("phone");
+  show("a", presenting("card/0/0", "phone", []), undefined);
   assert.deepEqual(sent, []);
-  show("b", presenting("card/0/0", undefined), undefined);
+  show("b", presenting("card/0/0", "phone", []), undefined);
   assert.deepEqual(sent, ["ask"]);
 });

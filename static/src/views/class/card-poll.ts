@@ -6,7 +6,7 @@ import { html, nothing } from "lit-html";
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import { answered, bars, choicesOf, isOnQuestionCard, stepPoll } from "../../class/poll";
-import { presented } from "../../lesson/presenter";
+import { isFromAnotherTab } from "../../lesson/presenter";
 import type { ClassCommand, Question, Teacher } from "../../wire/class";
 import type { Face } from "../lesson/face";
 import type { StepContext } from "../lesson/step-faces";
@@ -33,7 +33,7 @@ export class CardPoll {
     if (room?.role !== "teacher" || room.ended || !control) return;
     this.#at = course;
     if (from?.step === course?.step && from?.card?.split(" ")[0] === course?.card?.split(" ")[0]) return;
-    if (presented(course?.card).by === "another tab") return;
+    if (isFromAnotherTab(course?.card)) return;
     const own = ownQuestion(room);
     const isOver = own !== undefined && from?.step === course?.step && endsBetween(own, from?.card, course?.card);
     if (isOver && own.open) this.#send({ do: "close" });
