@@ -133,7 +133,8 @@ func (l *Lesson) story(meter *budget.Meter, want []string) (scenes []string, ok 
 		return nil, false
 	}
 	meter.Spend(budget.Event * budget.Units(p.cluster.Seq()))
-	p.meter, ok = meter, true
+	p.meter = meter
+	ok = true // until note sees a scene that differs from want
 	note := func(what string) {
 		scene := what + describe(p.cluster)
 		ok = ok && (want == nil || len(scenes) < len(want) && want[len(scenes)] == scene)

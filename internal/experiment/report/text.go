@@ -84,7 +84,9 @@ func tailPercent(r experiment.Result) int {
 
 // tailCell leaves out a percentile that would only repeat the group's worst run.
 func tailCell(g experiment.Group, percent int) string {
-	if percent < 50 && g.Runs*percent <= 100 || g.Runs*(100-percent) < 100 {
+	isLowestRun := percent < 50 && g.Runs*percent <= 100
+	isHighestRun := g.Runs*(100-percent) < 100
+	if isLowestRun || isHighestRun {
 		return "-"
 	}
 	return cell(g.Percentile(percent))

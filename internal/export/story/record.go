@@ -197,7 +197,8 @@ func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micro
 	if err != nil {
 		return nil, err
 	}
-	r.Seq, r.Events = r.cluster.Seq(), []json.RawMessage{}
+	r.Seq = r.cluster.Seq()
+	r.Events = []json.RawMessage{} // events are recorded only once this isn't nil
 	for i, c := range s.Chapters {
 		if err := r.play(c); err != nil {
 			return nil, fmt.Errorf("chapter %d: %w", i+1, err)

@@ -57,9 +57,12 @@ func askSave(a *arrival) *decision {
 	if a.saved != nil {
 		d.answer.Keep = differences(d.scene.Items, s, a.saved)
 	}
-	switch saves := func(item string) bool { return slices.Contains(d.answer.Keep, item) }; {
-	case m.Type == "AppendEntries" && saves("currentTerm"), m.Type == "Accept" && saves("promised"), saves("currentTerm") && !saves("votedFor"):
-		return nil // no witness loses only this part of the write
+	saves := func(item string) bool { return slices.Contains(d.answer.Keep, item) }
+	savesTermWithoutVote := saves("currentTerm") && (m.Type == "AppendEntries" || !saves("votedFor"))
+	savesPromiseOnAccept := m.Type == "Accept" && saves("promised")
+	switch {
+	case savesTermWithoutVote, savesPromiseOnAccept:
+		return nil // no prepared run shows the damage of losing only this part of the write
 	case saves("currentTerm"):
 		d.is("save.termAndVote", rule{})
 	case saves("votedFor"):

@@ -369,10 +369,12 @@ func (r *Run) sawCommits(c *claim, o *sim.Operation) bool {
 			return match(&e.Entries[0], command.Key)
 		})
 	}
+	isCommittedAtIndex := func(e *raft.Entry, _ string) bool { return e.Index == c.PeerIndex && r.isCommitted(r.past, e) }
+	claimsCommit := c.Code != "fresh" && c.Reason != "marked"
 	switch {
 	case o.Outcome != sim.OutcomeOK || o.Index != c.Index:
 		return false
-	case c.Code != "fresh" && c.Reason != "marked" && (c.Reason != "" || !missed(func(e *raft.Entry, _ string) bool { return e.Index == c.PeerIndex && r.isCommitted(r.past, e) })):
+	case claimsCommit && (c.Reason != "" || !missed(isCommittedAtIndex)):
 		return false
 	case c.Code == "fresh":
 		return !missed(func(*raft.Entry, string) bool { return true })

@@ -41,6 +41,7 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, conversa
 	case held && !asked.Leads():
 		a.Code = "forwarded"
 	case !held && v.Serves(leader):
+		// No server holds the read, and the leader works, so there is nothing to add.
 	case !v.Serves(leader):
 		a.Code = "unproven"
 		a.Server = leader.ID
@@ -102,7 +103,7 @@ func describeFreshness(v *view.View, a *answer.Answer, o *history.Operation) {
 		return
 	}
 	code, missed := "lagging", history.Commit{}
-	for i := o.Known; i > o.Index && code == "lagging"; i-- {
+	for i := o.Known; i > o.Index; i-- {
 		for _, c := range v.History.Commits[i] {
 			command, ok := history.CommandOf(&c.Entry)
 			switch {
@@ -112,6 +113,9 @@ func describeFreshness(v *view.View, a *answer.Answer, o *history.Operation) {
 			case !missed.Event.Exists():
 				missed = c
 			}
+		}
+		if code == "stale" {
+			break // missed is the newest write to the key that the read didn't see
 		}
 	}
 	f.PeerIndex = missed.Entry.Index
