@@ -54,10 +54,15 @@ for (const lang of ["en", "zh"]) {
     }
   });
 
-  test(`nine ranges fit every screen (${lang})`, async ({ visit, program }) => {
+  test(`nine ranges fit every screen, and ignore a class's large text (${lang})`, async ({ visit, program }) => {
     const { page } = await visit(`${program.url}/ranges?lang=${lang}`, calm);
     await page.locator(".moves .main").click();
     await page.locator("table.ranges .range").nth(8).waitFor();
     assert.deepEqual(await misfits(page, [".card .body", "table.ranges", ".moves .main", ".time"]), []);
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.evaluate(() => localStorage.setItem("type", "large"));
+    await page.reload();
+    await page.locator("table.ranges .range").nth(8).waitFor();
+    assert.notEqual(await page.locator("html").getAttribute("data-type"), "large");
   });
 }
