@@ -150,9 +150,8 @@ export class ClassBar extends View {
         ${chip({ label: t("ui.class.over.students"), look: "small", press: () => this.raise({ kind: "dialog", dialog: "class-roster" }) })}
         ${studentsLink(t)}
         ${chip({ label: t("ui.class.over.again"), look: "small", press: again })}
-        ${forgetButton(t)}
       </div>
-      <p class="strip"><span>${expiry(room, t)} ${t("ui.class.link.keep")}</span>${this.#link.view(room, t)}</p>
+      <p class="strip"><span>${expiry(room, t)} ${t("ui.class.over.keep")}</span>${this.#link.view(room, t)}${forgetButton(t)}</p>
     `;
   }
 
