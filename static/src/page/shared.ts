@@ -12,5 +12,6 @@ import "../lesson/presenter";
 import "../views/dialogs/fields";
 import "../views/share/links";
 import "../wire/story";
+import "../words/broken-rules";
 import "../words/rule-search";
 import "./start";
