@@ -1,1 +1,1 @@
-import{Ad as t,td as r,zd as a}from"./chunk-SOHIUXXE.js";await a();t(r());
+import{Bd as a,Cd as t,vd as r}from"./chunk-NYCLR6LF.js";await a();t(r());

@@ -1,1 +1,0 @@
-import{Ra as r}from"./chunk-SOHIUXXE.js";var e=2;function u(t,n){return t.length>e?n.t("ui.rules.standing.many",{n:t.length}):n.t("ui.rules.standing",{rules:t.map(i=>r(i,n)).join(n.t("ui.ring.comma"))})}export{u as a};
