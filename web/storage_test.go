@@ -93,8 +93,9 @@ func TestUnreadableJournalIsNotMissing(t *testing.T) {
 
 	s := persistentSite(t, t.TempDir(), journals)
 	journals.failing.Store(true)
+	readsOnlyClassRecord := regexp.MustCompile(`/(students\.csv|keys|forget)$`)
 	check := func(method, path string) {
-		if !strings.HasSuffix(path, "/students.csv") { // which needs no journal
+		if !readsOnlyClassRecord.MatchString(path) {
 			wantUnavailable(t, s.ask(nil, method, path, "lesson=election", "Content-Type", formType, "Cookie", cookie))
 		}
 	}
