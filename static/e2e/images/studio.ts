@@ -16,6 +16,9 @@ export async function open({ browser }: Studio, url: string, options: BrowserCon
     ...options,
   });
   await page.goto(url);
+  // A lesson's link leads on to its player after it has loaded.
+  await page.locator("[data-opening]").waitFor({ state: "detached" });
+  await page.waitForLoadState();
   await page.evaluate(() => document.fonts.load('16px "Inter Playground"'));
   return page;
 }
