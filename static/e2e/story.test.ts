@@ -82,7 +82,11 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   assert.match(await dialog.getByLabel("Caption of chapter 2").inputValue(), /^S3 crashed/);
   await dialog.locator("[name=title]").fill("A <crash>");
   await dialog.getByLabel("Caption of chapter 1").evaluate((field) => field.scrollIntoView({ block: "end" }));
+  v.watch.expect(/status of 422/);
+  const refused: string[] = [];
+  v.page.on("response", (one) => one.status() === 422 && refused.push(one.url()));
   await dialog.getByLabel("Caption of chapter 1").fill("long ".repeat(51));
+  await dialog.getByText(words("ui.share.story.failed")).waitFor({ state: "attached" });
   const isErrorInView = await stops.getByRole("alert").evaluate((error) => {
     const { x, y, width, height } = error.getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2) === error;
@@ -99,6 +103,7 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   const [saved] = await Promise.all([v.page.waitForEvent("download"), image.click()]);
   assert.equal(saved.suggestedFilename(), "raft-chapter-1.png");
   await dialog.locator("[data-copy=story]:enabled").waitFor();
+  assert.equal(refused.length, 1, "the server refuses only the long caption");
 
   const { page } = await stage.visit(await dialog.locator("[name=story]").inputValue(), calm);
   const story = await frameIn(page);
