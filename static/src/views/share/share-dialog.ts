@@ -125,7 +125,7 @@ export class ShareDialog extends Dialog {
   #host(model: Model): Host {
     const { t } = model.words;
     const [story, link] = [this.#story, typeof this.#link === "string" ? undefined : this.#link];
-    const failure = html`<p role="alert">${t("ui.share.story.failed")} <span lang="en">${story?.detail}</span></p>`;
+    const failure = html`<p class="story-refusal" role="alert">${t("ui.share.story.failed")} <span lang="en">${story?.detail}</span></p>`;
     this.#preview ??= filePreview(model.words, () => this.again());
     return {
       model,
