@@ -59,6 +59,41 @@ test("the playhead is dragged back, and the page shows what was then", async ({ 
   await there(v, now);
 });
 
+/** Waits until the timeline is painted at its present width, and the pointer finds arrows in it, or none. */
+async function arrowsAre(v: Visit, wanted: "drawn" | "left out"): Promise<void> {
+  await v.page.waitForFunction((areWanted) => {
+    const lanes = document.querySelector<HTMLElement>("pg-spacetime .lanes");
+    if (!lanes || lanes.querySelector("canvas")?.offsetWidth !== lanes.offsetWidth) return false;
+    const { left, right, top, height } = lanes.getBoundingClientRect();
+    for (let clientX = left; clientX < right; clientX += 3) {
+      lanes.dispatchEvent(new PointerEvent("pointermove", { clientX, clientY: top + height / 4, pointerType: "mouse" }));
+      if (lanes.title.includes("AppendEntries")) return areWanted;
+    }
+    return !areWanted;
+  }, wanted === "drawn");
+}
+
+test("the timeline has its usual zoom after a panel narrows it, and when it follows again", async ({ still }) => {
+  const v = await still({ viewport: { width: 1366, height: 650 } });
+  for (const at of [400_000, 600_000, 800_000, 1_000_000]) {
+    await v.act({ do: "seek", at });
+    await v.act({ do: "write", key: "x", value: "1" });
+  }
+  await v.act({ do: "seek", at: 1_100_000 });
+  await there(v, 1_100_000);
+  await v.open("timeline");
+  await arrowsAre(v, "drawn");
+  await playhead(v).press("ArrowLeft");
+  await then(v);
+  await v.open("state");
+  await v.page.locator('[data-arrangement~="inspector"]').waitFor();
+  await arrowsAre(v, "drawn");
+  await v.button("ui.spacetime.fit").click();
+  await arrowsAre(v, "left out");
+  await v.button("ui.spacetime.follow").click();
+  await arrowsAre(v, "drawn");
+});
+
 test("the playhead goes by keys from instant to instant", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
   const { server, now } = await v.elect();

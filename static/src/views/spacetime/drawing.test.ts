@@ -154,7 +154,7 @@ test("a violation's ring doesn't cover a leader's name", () => {
   assert.ok(name && name.left > ring.x + 10);
 });
 
-test("the labels of two arrows never read as one phrase", () => {
+test("an arrow's label never reads as one phrase with another text", () => {
   const gaps: number[] = [];
   for (const name of goldens) {
     const events = golden(name).flatMap((line) => ("event" in line ? line.event : []));
@@ -165,8 +165,12 @@ test("the labels of two arrows never read as one phrase", () => {
     const span = 16 * chart.folds.hop;
     for (let start = position(0); start < position(end); start += span) {
       const made = picture(chart, { start, span, follows: false }, { width: gutter + 704, height: 190 }, "folded", end);
-      const labels = captionsOf(made, writer, end).filter(({ isOnArrow }) => isOnArrow);
+      const captions = captionsOf(made, writer, end);
+      const labels = captions.filter(({ isOnArrow }) => isOnArrow);
       for (const a of labels) {
+        const inColumn = captions.filter((b) => !b.isOnArrow && b.left < a.right && a.left < b.right);
+        const stacked = inColumn.find((b) => Math.abs(b.y - a.y) < barHeight);
+        assert.equal(stacked, undefined, `${name}: ${a.text}`);
         gaps.push(...labels.filter((b) => b.y === a.y && b.left > a.left).map((b) => b.left - a.right));
       }
     }
