@@ -202,6 +202,7 @@ func TestTheTeacherPicksTheRostersIDColumn(t *testing.T) {
 	if page := h.get(h.results).body; strings.Contains(page, "555-0101") || strings.Contains(page, "#roster-columns") {
 		t.Error("the question outlasts its answer")
 	}
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.roster.otherColumn")
 
 	h.redirect(h.uploadRoster(file + "Bo,bo@example.edu,555-0102,905-123-402,1B,\n"))
 	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
