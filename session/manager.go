@@ -58,6 +58,7 @@ type Manager struct {
 	cpu      *budget.CPU
 	resuming *budget.Pool // for replaying a run to create or resume a session
 	backlog  budget.Slots // for long replays that no command is waiting for
+	copying  budget.Slots // for Request.CopyOf
 	scouting *budget.Pool // for commands that move far
 
 	ctx    context.Context // canceled when the manager closes
@@ -90,6 +91,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 	}
 	m.refusingResumes.Interval = time.Minute
 	m.backlog = make(budget.Slots, m.resuming.Size())
+	m.copying = make(budget.Slots, maxCopying)
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	memory := budget.Memory(limits.Memory)
 	m.memory = newClusterMemory(ctx, memory.Clusters(), m.admission)

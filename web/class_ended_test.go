@@ -59,7 +59,7 @@ func TestAnEndedClassKeepsItsPageAndHidesItsKey(t *testing.T) {
 func TestAProjectedAddressNeverBecomesAKey(t *testing.T) {
 	s, browser := embedSite(t, Options{}), newBrowser(t)
 	first := s.create(`{"lesson":"election"}`).ID
-	for _, command := range []string{`{"do":"speed","x":0.25}`, `{"do":"card","card":"card/1/0"}`} {
+	for _, command := range []string{`{"do":"branch"}`, `{"do":"speed","x":0.25}`, `{"do":"card","card":"card/1/0"}`} {
 		s.ask(nil, http.MethodPost, "/s/"+first+"/do", command)
 	}
 	key := s.startInBrowser(browser, "/s/"+first+"/class", "")
@@ -71,6 +71,11 @@ func TestAProjectedAddressNeverBecomesAKey(t *testing.T) {
 	}
 	wantInState(`"speed":0.25`)
 	wantInState(`"card":"card/1/0"`)
+	wantInState(`"branch":2`)
+	next := s.ask(browser, http.MethodPost, teacherPath(key)+"/new?class=next", "", "Accept", "text/html")
+	if to := next.Header.Get("Location"); to != teacherPath(key) {
+		t.Errorf("a class that is still running is followed by %q", to)
+	}
 
 	second := s.create(`{"seed":4711}`).ID
 	s.ask(nil, http.MethodPost, "/s/"+second+"/do", `{"do":"pace"}`)
@@ -145,7 +150,7 @@ func TestEndedClassesAreListedWithTheirRostersAfterARestart(t *testing.T) {
 
 	s = persistentSite(t, dir, new(journal.Memory))
 	if _, a := s.browse(newBrowser(t), "/teach/"+c.made.ID); !strings.Contains(a.body, teacherPath(c.made.ID)+"/students.csv") ||
-		!strings.Contains(a.body, "The roster expires on") {
+		!strings.Contains(a.body, "The roster expires on <time datetime=") {
 		t.Errorf("without its cluster, the class's page has no roster: %d", a.StatusCode)
 	}
 }

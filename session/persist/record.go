@@ -56,6 +56,25 @@ func Goal(on timeline.ID, g timeline.Goal) Record {
 // Lesson records that a step of a lesson began.
 func Lesson(s LessonStep) Record { return Record{record{Lesson: &s}} }
 
+// Branches records all branches of a tree in a new journal. The position on the current branch needs a Mark.
+func Branches(tree timeline.Tree) (all []Record) {
+	for _, b := range tree.Branches {
+		if b.Parent != 0 {
+			all = append(all, Fork(b))
+		}
+		for _, a := range b.Actions {
+			all = append(all, Action(b.ID, a))
+		}
+		for _, g := range b.Goals {
+			all = append(all, Goal(b.ID, g))
+		}
+	}
+	for _, b := range tree.Branches {
+		all = append(all, Leave(b.ID, b.End.At, tree.Current))
+	}
+	return all
+}
+
 // record is one line of a session's journal. Exactly one field is set.
 type record struct {
 	Do      *doRecord      `json:"do,omitempty"`     // an action

@@ -1,8 +1,6 @@
 package classes
 
 import (
-	"encoding/json"
-	"fmt"
 	"net/http"
 	"strings"
 
@@ -23,35 +21,10 @@ func (h *Handlers) createForClass(r *http.Request, request session.Request) (*se
 	return h.deps.Sessions.Create(request)
 }
 
-// sessionForClass returns a copy of a browser's session, on the same card and at the same speed. Programs keep their session,
-// because they go on using its ID.
+// sessionForClass returns a copy of a browser's session. Programs keep their session, because they go on using its ID.
 func (h *Handlers) sessionForClass(r *http.Request, s *session.Session) (*session.Session, error) {
 	if !isFromBrowser(r) {
 		return s, nil
 	}
-	request, err := s.Fork(r.Context())
-	if err != nil {
-		return nil, err
-	}
-	keyframe, err := s.Keyframe(r.Context())
-	if err != nil {
-		return nil, err
-	}
-	var shown struct {
-		Speed  float64
-		Pace   bool
-		Lesson struct{ Card string }
-	}
-	if err := json.Unmarshal(keyframe, &shown); err != nil {
-		return nil, err
-	}
-	request.Pace = shown.Pace
-	copied, err := h.createForClass(r, request)
-	if err == nil && !shown.Pace {
-		_, err = copied.Do(r.Context(), fmt.Appendf(nil, `{"do":"speed","x":%g}`, shown.Speed))
-	}
-	if err == nil && shown.Lesson.Card != "" {
-		_, err = copied.Do(r.Context(), fmt.Appendf(nil, `{"do":"card","card":%q}`, shown.Lesson.Card))
-	}
-	return copied, err
+	return h.createForClass(r, session.Request{CopyOf: s})
 }

@@ -152,6 +152,10 @@ func (h *Handlers) TeacherDo(w http.ResponseWriter, r *http.Request) error {
 // MoveToNewCluster moves the class to a new cluster. With ?class=next, it starts the class that follows one that has ended.
 func (h *Handlers) MoveToNewCluster(w http.ResponseWriter, r *http.Request) error {
 	if r.URL.Query().Get("class") == "next" {
+		// A class that is still running may be showing a student's session, which the teacher must not copy.
+		if _, err := h.Find.ByTeacher(r); err == nil {
+			return h.redirectTeacher(w, r)
+		}
 		return sessions.Load(h.Find.TeacherSession, h.Open)(w, r)
 	}
 	request, err := sessions.ParseClusterForm(w, r)
