@@ -27,11 +27,11 @@ type Chapter struct {
 // It opens on the end of the first chapter, because a PDF shows only the first frame, and a caption describes its chapter's end.
 func ChapterFilm(ctx context.Context, run *sim.Scenario, from raft.Micros, chapters []Chapter, o Options) (string, error) {
 	meter := budget.From(ctx)
-	beats, replay, err := beatsOf(meter, run, from)
+	beats, turns, replay, err := beatsOf(meter, run, from)
 	if err != nil {
 		return "", err
 	}
-	times, frameSeconds := pace(beats, from, chapters)
+	times, frameSeconds := pace(beats, turns, from, chapters)
 	var ends []raft.Micros
 	for _, c := range chapters {
 		ends = append(ends, c.Until)

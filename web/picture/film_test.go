@@ -62,11 +62,11 @@ func TestVotesAndEntriesTravelInAFilmOfChapters(t *testing.T) {
 		{Until: 250_000}, {Start: 390_000, Until: 480_000}, {Start: 590_000, Until: 1_090_000}, {Start: 1_990_000, Until: run.Until},
 	}
 	meter := budget.From(t.Context())
-	beats, _, err := beatsOf(meter, &run, 0)
+	beats, turns, _, err := beatsOf(meter, &run, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	times, _ := pace(beats, 0, chapters)
+	times, _ := pace(beats, turns, 0, chapters)
 	framesIn := func(from, to raft.Micros) int {
 		first, _ := slices.BinarySearch(times, from)
 		last, _ := slices.BinarySearch(times, to+1)
@@ -99,11 +99,40 @@ func TestABusyFilmKeepsEachChaptersStartAndStop(t *testing.T) {
 	for at := raft.Micros(0); at < 4e6; at += usualBeat {
 		beats = append(beats, beat{at, at + usualBeat})
 	}
-	times, _ := pace(beats, 0, []Chapter{{Until: 1e6}, {Until: 1e6 + 1}, {Start: 2e6, Until: 4e6}})
+	times, _ := pace(beats, nil, 0, []Chapter{{Until: 1e6}, {Until: 1e6 + 1}, {Start: 2e6, Until: 4e6}})
 	for _, want := range []raft.Micros{0, 1e6, 1e6 + 1, 2e6, 4e6} {
 		if !slices.Contains(times, want) || !slices.IsSorted(times) || len(times) > maxChapterFrames {
 			t.Fatalf("want at most %d sorted frames with one at %d, got %v", maxChapterFrames, want, times)
 		}
+	}
+}
+
+func TestAFilmUnderAWorkloadKeepsACrashAndItsElection(t *testing.T) {
+	run, err := sim.ParseScenario([]byte(`{"version":1,"engine":4,"seed":2,"until":3500000,"actions":[
+		{"at":300000,"do":"workload","clients":3,"rate":20},{"at":1500000,"do":"crash","server":"S3"}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	meter := budget.From(t.Context())
+	beats, turns, _, err := beatsOf(meter, &run, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	times, _ := pace(beats, turns, 0, []Chapter{{Until: run.Until}})
+	wins := 0
+	_, err = meter.Run(&run, func(e *sim.Event) {
+		isWin := e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader
+		if isWin {
+			wins++
+		}
+		first, _ := slices.BinarySearch(times, e.At-usualBeat)
+		last, _ := slices.BinarySearch(times, e.At+usualBeat)
+		if (isWin || e.Kind == sim.Crashed) && last-first < minBeatFrames {
+			t.Errorf("%v at %d is in %d frames", e.Kind, e.At, last-first)
+		}
+	})
+	if err != nil || wins != 2 {
+		t.Fatalf("%d elections were won (%v)", wins, err)
 	}
 }
 

@@ -27,13 +27,18 @@ const (
 
 type beat struct{ from, to raft.Micros }
 
-// beatsOf returns the beats of a run from a given time on, sorted by their start, and what the replay cost.
-func beatsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (beats []beat, cost budget.Units, err error) {
+// beatsOf returns the beats and turns of a run from a given time on, both sorted by time, and what the replay cost.
+func beatsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (beats []beat, turns []raft.Micros, cost budget.Units, err error) {
 	before := meter.Spent()
 	var arrived beat // the flight of the latest message
 	_, err = meter.Run(run, func(e *sim.Event) {
+		if e.At < from {
+			return
+		}
+		if isTurn(e) || e.Action != nil || e.Kind == sim.Truncated {
+			turns = append(turns, e.At)
+		}
 		switch {
-		case e.At < from:
 		case e.Action != nil, e.Kind == sim.TimerFired && e.Fact.Timer == raft.ElectionTimer:
 			beats = append(beats, beat{e.At, e.At + usualBeat})
 		case e.Kind == sim.Delivered:
@@ -44,7 +49,7 @@ func beatsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (beats []
 		}
 	})
 	slices.SortStableFunc(beats, func(a, b beat) int { return cmp.Compare(a.from, b.from) })
-	return beats, meter.Spent() - before, err
+	return beats, turns, meter.Spent() - before, err
 }
 
 // isEffect reports whether an event makes the message that caused it worth watching.
@@ -62,7 +67,7 @@ func isEffect(e *sim.Event) bool {
 }
 
 // pace returns the times of a film's frames, and how long each is shown. The more happens, the fewer frames a beat gets.
-func pace(beats []beat, from raft.Micros, chapters []Chapter) (times []raft.Micros, seconds float64) {
+func pace(beats []beat, turns []raft.Micros, from raft.Micros, chapters []Chapter) (times []raft.Micros, seconds float64) {
 	byChapter := make([][]raft.Micros, len(chapters))
 	for frames := maxBeatFrames; frames >= minBeatFrames; frames-- {
 		start := from
@@ -76,16 +81,37 @@ func pace(beats []beat, from raft.Micros, chapters []Chapter) (times []raft.Micr
 			break
 		}
 	}
-	// If that is still too much, the longest chapters lose their middle, and keep their action and what leads to their stop.
-	for most := maxChapterFrames; len(times) > maxChapterFrames && most > 0; most-- {
+	// If that is still too much, the longest chapters keep only the frames around their turns.
+	for most := maxChapterFrames; len(times) > maxChapterFrames && most >= 2; most-- {
 		for i, own := range byChapter {
-			if extra := len(own) - most; extra > 0 {
-				byChapter[i] = slices.Delete(own, most/3, most/3+extra)
+			if len(own) > most {
+				byChapter[i] = nearestToTurns(own, turns, most)
 			}
 		}
 		times = slices.Concat(byChapter...)
 	}
 	return times, seconds
+}
+
+// nearestToTurns reduces a chapter's times to count, which must be at least 2. It keeps the start, the stop, and the times
+// closest to a turn or to the stop. It overwrites times.
+func nearestToTurns(times, turns []raft.Micros, count int) []raft.Micros {
+	stop := times[len(times)-1]
+	distance := func(at raft.Micros) raft.Micros {
+		nearest := stop - at
+		next, _ := slices.BinarySearch(turns, at)
+		if next < len(turns) {
+			nearest = min(nearest, turns[next]-at)
+		}
+		if next > 0 {
+			nearest = min(nearest, at-turns[next-1])
+		}
+		return nearest
+	}
+	slices.SortFunc(times[1:len(times)-1], func(a, b raft.Micros) int { return cmp.Compare(distance(a), distance(b)) })
+	times = append(times[:count-1], stop)
+	slices.Sort(times)
+	return times
 }
 
 // chapterTimes returns increasing times from start to stop, with the given number of frames for each beat.
