@@ -5,17 +5,12 @@ import { post } from "../browser/post";
 import { isExported } from "../wire/address";
 import { fetch } from "../wire/fetch";
 
-/** After this long, the page that says the server is busy is more useful than a blank one. */
-const patienceMs = 5000;
-
 /** Like post, but replaces this page in the history. */
 export async function postAfterPreloads(url: string, fields: Readonly<Record<string, string>> = {}): Promise<void> {
   // An exported site stays in its window.
   if (isExported()) return post(url, fields);
   const request = { method: "POST", body: new URLSearchParams(fields), headers: { "Playground-Redirect": "manual" } };
-  const waiting = new AbortController();
-  setTimeout(() => waiting.abort(), patienceMs);
-  const response = await fetch(url, { ...request, signal: waiting.signal }).catch(() => undefined);
+  const response = await fetch(url, request, { maxRetries: 0 }).catch(() => undefined);
   const target = response?.headers.get("Location");
   // The server's page says what went wrong, and retries if the server is busy.
   if (!target) return post(url, fields);

@@ -1,13 +1,12 @@
 // Our pages import this fetch in place of the browser's. It retries requests that an overloaded
 // server refuses, and reports which version answered (see browser/upgrade.ts).
 
-const maxRetries = 8;
 const longestWaitSeconds = 60;
 
 /** Refusals that had no effect, as JSON or as an error page. See `overloaded` in internal/web/problem/retry.go. */
 const safeToRepeat = /"code": ?"(crowded|memory|busy|replays|gradingBusy)"|<form id="retry"/;
 
-export async function fetch(url: string, init: RequestInit = {}): Promise<Response> {
+export async function fetch(url: string, init: RequestInit = {}, { maxRetries = 8 } = {}): Promise<Response> {
   for (let retries = 0; ; retries++) {
     const response = await globalThis.fetch(url, init);
     const { status, headers } = response;
