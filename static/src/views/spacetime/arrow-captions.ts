@@ -62,11 +62,8 @@ function spotsFor(drawn: DrawnArrow, isLone: boolean, width: number, gaps: reado
 /** A word may touch the faint bar of a crashed server. */
 function isInTheWay({ y, boxes, symbols, captions }: Row, spot: Spot): boolean {
   const distance = Math.abs(y - spot.y);
-  if (distance >= barHeight) return false;
-  if (distance < lineHeight && symbols.some((one) => touch(one, spot))) return true;
-  // Directly under a lane's own text, the word would read as its second line.
-  if (captions.some((one) => touch(one, spot))) return true;
-  return boxes.some((one) => one.kind !== "crashed" && touch(one, spot));
+  if (distance < lineHeight && [...captions, ...symbols].some((one) => touch(one, spot))) return true;
+  return distance < barHeight && boxes.some((one) => one.kind !== "crashed" && touch(one, spot));
 }
 
 function longestByFan(arrows: readonly DrawnArrow[]): ReadonlyMap<Fan, DrawnArrow> {

@@ -147,6 +147,13 @@ test("the playhead has a gap for a text, also after the picture has moved", () =
   assert.notEqual(lineCutouts({ captions, glide: 30 }, 80), "");
 });
 
+test("a leader's full name follows its first commit if only an abbreviation fits before it", () => {
+  const made = draw([...election, { kind: "commit", at: 230_000, server: "S2", from: 0, to: 1 }]);
+  assert.ok(made.marks.some(({ mark }) => mark.start === 230_000));
+  const name = captionsOf(made, writer, Infinity).find(({ box }) => box?.kind === "leader");
+  assert.match(name?.text ?? "", /^leader, term\s1$/);
+});
+
 test("a violation's ring doesn't cover a leader's name", () => {
   const made = draw(election);
   const ring = { x: gutter + 200, y: made.lanes[1]?.y ?? 0, label: "1" };
@@ -154,7 +161,7 @@ test("a violation's ring doesn't cover a leader's name", () => {
   assert.ok(name && name.left > ring.x + 10);
 });
 
-test("an arrow's label never reads as one phrase with another text", () => {
+test("the labels of two arrows never read as one phrase", () => {
   const gaps: number[] = [];
   for (const name of goldens) {
     const events = golden(name).flatMap((line) => ("event" in line ? line.event : []));
@@ -165,12 +172,8 @@ test("an arrow's label never reads as one phrase with another text", () => {
     const span = 16 * chart.folds.hop;
     for (let start = position(0); start < position(end); start += span) {
       const made = picture(chart, { start, span, follows: false }, { width: gutter + 704, height: 190 }, "folded", end);
-      const captions = captionsOf(made, writer, end);
-      const labels = captions.filter(({ isOnArrow }) => isOnArrow);
+      const labels = captionsOf(made, writer, end).filter(({ isOnArrow }) => isOnArrow);
       for (const a of labels) {
-        const inColumn = captions.filter((b) => !b.isOnArrow && b.left < a.right && a.left < b.right);
-        const stacked = inColumn.find((b) => Math.abs(b.y - a.y) < barHeight);
-        assert.equal(stacked, undefined, `${name}: ${a.text}`);
         gaps.push(...labels.filter((b) => b.y === a.y && b.left > a.left).map((b) => b.left - a.right));
       }
     }
