@@ -18,6 +18,8 @@ test("a certificate covers two steps that ran in separate clusters", async ({ pr
   const v = await visit(`${program.url}/lessons/one-leader`);
   const { page } = v;
   const learner = new Learner(page);
+  await learner.settled();
+  assert.doesNotMatch(await learner.card.innerText(), /commit|majority/, "the first card uses no unexplained terms");
   await learner.playUntil(({ step }) => step === "one");
   await learner.openStep(5);
   await learner.playUntil("summary");
