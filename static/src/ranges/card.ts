@@ -48,6 +48,11 @@ export class Card {
     return this.#question?.tape === this.#player.tape && this.#question.now === this.#player.now;
   }
 
+  /** What an experiment has set up, until the visitor changes its run. */
+  get #conditions(): readonly string[] {
+    return this.#experiment?.link === this.#player.tape.link ? this.#experiment.lines : [];
+  }
+
   view(ringLink: string, more: () => void, setUp: () => void): TemplateResult {
     const { t } = this.#words;
     const { moment, tape } = this.#player;
@@ -66,9 +71,10 @@ export class Card {
         footer: this.#footer(this.#answers()),
       });
     }
+    const kind = this.#conditions.length > 0 ? "experiment" : "ranges";
     return card({
       ...shared,
-      kind: moment.bank.shown ? "transfer" : "ranges",
+      kind: moment.bank.shown ? "transfer" : kind,
       ...(this.#setup(step) ?? this.#story()),
       footer: this.#footer(this.#moves(step, setUp), this.#links(step, ringLink, more)),
     });
@@ -110,7 +116,7 @@ export class Card {
     const text = (line: Line): string =>
       t(`ranges.card.${line.says}` as Key, { have: 0, amount: 0, who: who(line), ...line });
     const look = ({ says }: Line): string => Object.keys(looks).find((name) => looks[name]?.test(says)) ?? "";
-    const conditions = this.#experiment?.link === tape.link ? this.#experiment.lines : [];
+    const conditions = this.#conditions;
     // In an experiment's run, it wasn't the visitor who crashed the servers.
     const earlier = lines.slice(0, -1).filter(({ says }) => conditions.length === 0 || says !== "crash");
     return {
