@@ -10,13 +10,19 @@ const test = suite();
 const marked = (v: Visit): Locator => v.page.locator("pg-inspector [data-changed]");
 
 test("what a server knows is there: configuration, timers, disk, and how a leader sends to each follower", async ({ still }) => {
-  const v = await still({}, { panels: ["state"] });
+  const v = await still({ viewport: { width: 1024, height: 768 } }, { panels: ["state"] });
   const { server } = await v.elect();
   await v.select(server);
   assert.ok((await v.fact(words("ui.inspector.config"))).startsWith("S1 S2 S3 S4 S5"));
   assert.match(await v.fact(words("ui.inspector.heartbeatTimer")), /^50 ms · \d+ left$/);
   const row = v.page.locator("pg-inspector .peers tbody tr");
   assert.equal(await row.count(), 4);
+  const spaceAfter = await v.page.locator("pg-inspector .peers th", { hasText: "nextIndex" }).evaluate((heading) => {
+    const text = new Range();
+    text.selectNodeContents(heading);
+    return heading.getBoundingClientRect().right - text.getBoundingClientRect().right;
+  });
+  assert.ok(spaceAfter > 4, "the headings don't run together in a narrow panel");
   assert.equal(await row.filter({ hasText: words("ui.inspector.probe") }).count(), 4);
   await v.runTo("a follower that is replicated to", ({ servers }) => Object.values(servers.find((s) => s.server === server)?.peers ?? {}).some(({ state }) => state === "replicate"));
   await row.filter({ hasText: words("ui.inspector.replicate") }).first().waitFor();

@@ -111,3 +111,12 @@ test("manual mode leaves room for nextIndex, and for the terms in Logs", async (
   assert.match(await v.page.locator(".logs td[data-type]").first().innerText(), /T1|term 1/);
   assert.equal(await v.page.locator("pg-narration").getByText("Manual mode is on").count(), 1);
 });
+
+test("Logs has room for its terms above the tabs of Events and State", async ({ still }) => {
+  const v = await still({ viewport: { width: 1366, height: 650 } }, { panels: ["logs", "events", "state"] });
+  await v.act({ do: "seek", at: 400_000 });
+  await v.act({ do: "write", key: "x", value: "1" });
+  await v.act({ do: "seek", at: 600_000 });
+  await v.passes(600_000);
+  await v.page.locator(".logs td[data-type]", { hasText: "x=1" }).getByText("T1").first().waitFor();
+});

@@ -81,7 +81,7 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
   assert.deepEqual(await coveredServers(v.page), []);
 });
 
-test("on a laptop, all four sliders are in view below State", async ({ still }) => {
+test("on a laptop, four sliders are in view below State, and all six without it", async ({ still }) => {
   const v = await still({ viewport: { width: 1280, height: 720 } }, { panels: ["state", "settings"] });
   await v.act({ do: "seek", at: 600_000 });
   await v.act({ do: "write", key: "x", value: "1" });
@@ -89,6 +89,15 @@ test("on a laptop, all four sliders are in view below State", async ({ still }) 
   await v.passes(900_000);
   const [controls, loss] = [await panel(v).locator(".controls").boundingBox(), await fields(v, "loss").boundingBox()];
   assert.ok(controls && loss && loss.y + loss.height <= controls.y + controls.height, JSON.stringify([controls, loss]));
+
+  await v.page.locator("[data-closes=state]").click();
+  for (const height of [720, 650]) {
+    await v.page.setViewportSize({ width: 1366, height });
+    await v.page.waitForFunction(() => {
+      const list = document.querySelector("pg-settings .controls");
+      return list && list.getBoundingClientRect().bottom < innerHeight - 60 && list.scrollHeight <= list.clientHeight;
+    });
+  }
 });
 
 test("one gesture is one Undo, and the controls follow the clock", async ({ still }) => {
