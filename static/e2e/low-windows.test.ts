@@ -114,9 +114,11 @@ test("manual mode leaves room for nextIndex, and for the terms in Logs", async (
 
 test("Logs has room for its terms above the tabs of Events and State", async ({ still }) => {
   const v = await still({ viewport: { width: 1366, height: 650 } }, { panels: ["logs", "events", "state"] });
-  await v.act({ do: "seek", at: 400_000 });
-  await v.act({ do: "write", key: "x", value: "1" });
-  await v.act({ do: "seek", at: 600_000 });
-  await v.passes(600_000);
-  await v.page.locator(".logs td[data-type]", { hasText: "x=1" }).getByText("T1").first().waitFor();
+  for (const value of [1, 2, 3, 4]) {
+    await v.act({ do: "seek", at: value * 400_000 });
+    await v.act({ do: "write", key: "x", value: String(value) });
+  }
+  await v.act({ do: "seek", at: 2_000_000 });
+  const entry = v.page.locator(".logs td[data-type]", { hasText: "x=4" }).first();
+  await entry.getByText("T1").waitFor();
 });
