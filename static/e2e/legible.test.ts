@@ -51,7 +51,7 @@ const sampleSize = SWEEP === "all" ? Infinity : 4;
 const fixed: Readonly<Record<string, readonly string[]>> = {
   "phone en": ["/s/{id}/beside", "dialog class-ask", "banner of a class in /embed/v/{view}/beside"],
   "phone zh": ["banner earlier moment in /s", "banner of a class in /s/{id}?panels=logs"],
-  "laptop en": ["banner violation in /embed/s"],
+  "laptop en": ["banner violation in /embed/s", "ended class on the Teach page"],
 };
 
 const devices = { phone: screens.phone, laptop: { viewport: { width: 1280, height: 720 } } };
