@@ -254,6 +254,8 @@ async function angle(v: Visit, link: string): Promise<number> {
 }
 
 async function boxes(v: Visit, which: string): Promise<readonly Box[]> {
+  // The ring glides to its new place after a panel opens, and boxes from different frames can't be compared.
+  await v.page.waitForFunction(() => document.querySelector("pg-ring")?.getAnimations().length === 0);
   return v.page.locator(which).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as Box));
 }
 
