@@ -16,7 +16,13 @@ import (
 func (r *replica) submit(path string, form url.Values) (at, page string) {
 	r.t.Helper()
 	cluster.Wait(r.t, "an answer to "+path, func() bool {
-		response, err := http.PostForm(r.url+path, form)
+		request, err := http.NewRequestWithContext(r.t.Context(), http.MethodPost, r.url+path, strings.NewReader(form.Encode()))
+		if err != nil {
+			r.t.Fatal(err)
+		}
+		request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		request.Header.Set("Accept", "text/html") // as a browser does
+		response, err := http.DefaultClient.Do(request)
 		if err != nil {
 			r.t.Fatal(err)
 		}

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -165,4 +167,36 @@ func TestClassGoesOnElsewhere(t *testing.T) {
 	if n, _ := c.counts(); n != students {
 		t.Errorf("%d students", n)
 	}
+}
+
+// A browser's class gets a copy of the cluster, whichever replicas own the two, and the copy outlives its owner.
+func TestClassCopiesAClusterOfAnotherReplica(t *testing.T) {
+	all := start(t, cluster.Start(t), 3)
+	prepare := func(at *replica) (id, hash string) {
+		id = at.create()
+		at.command("/s/"+id, `{"do":"pause"}`)
+		at.command("/s/"+id, `{"do":"crash","server":"S2"}`)
+		return id, at.hash(id)
+	}
+	first, firstHash := prepare(all[0])
+	page, _ := all[1].submit("/s/"+first+"/class", nil)
+	if strings.Contains(page, first) {
+		t.Fatalf("the class's key is the cluster's ID: %s", page)
+	}
+	wantShown := func(hash, when string) {
+		t.Helper()
+		var shown struct{ State struct{ Hash string } }
+		all[2].insist(http.MethodGet, page+"/state", "", &shown)
+		if shown.State.Hash != hash {
+			t.Errorf("%s, the class shows %s, want %s", when, shown.State.Hash, hash)
+		}
+	}
+	wantShown(firstHash, "at the start")
+
+	second, secondHash := prepare(all[1])
+	all[2].submit(page+"/here", url.Values{"session": {second}})
+	wantShown(secondHash, "after moving")
+
+	all[0].kill()
+	wantShown(secondHash, "after a failover")
 }
