@@ -240,6 +240,23 @@ test("the side-by-side page follows a look into the past, and says when only one
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
 });
 
+test("the palette offers sharing and a class for one cluster, but not side by side", async (stage) => {
+  const { session } = await stage.program.still();
+  for (const [path, count] of [
+    ["", 1],
+    ["/beside", 0],
+  ] as const) {
+    const v = await stage.visit(session.url + path);
+    await v.connection("open");
+    await v.page.keyboard.press("Control+k");
+    for (const key of ["ui.share", "ui.embed", "ui.class.teach.menu"]) {
+      const name = words(key);
+      await v.dialog.getByRole("combobox").fill(name);
+      assert.equal(await v.dialog.getByRole("option", { name }).count(), count, `${name} at "${path}"`);
+    }
+  }
+});
+
 test("on a phone, the side-by-side page opens on two rings, with its heading and its move in view", async (stage) => {
   const { session } = await stage.program.still();
   const { page } = await stage.visit(`${session.url}/beside?lang=zh`, { viewport: phone });

@@ -20,7 +20,9 @@ function canBegin(path: string, control: boolean): boolean {
 
 /** canTeach tells whether a class can be made of what a page shows: a cluster of its visitor's own that is in none yet. */
 export function canTeach(path: string, control: boolean): boolean {
-  return control && path.startsWith("/s/") && !isExported();
+  // A class can't show two algorithms side by side.
+  const isSingleCluster = path.startsWith("/s/") && !path.endsWith("/beside");
+  return control && isSingleCluster && !isExported();
 }
 
 /** Starts a class with this page's cluster, and opens the teacher's page. */

@@ -58,7 +58,7 @@ export class Palette extends Dialog {
   }
 
   #found(model: Model): readonly Action[] {
-    const all = [...panelActions(model.panels, model), ...allActions(model), ...pageActions(model.words, here(), model.control)];
+    const all = [...panelActions(model.panels, model), ...allActions(model).filter(isOnThisPage), ...pageActions(model.words, here(), model.control)];
     // Newcomers don't need to scroll past each server's inspector and each option. Typing still finds them.
     const listed = this.#typed === "" ? all.filter(({ verb }) => !/^(look inside|configure)/.test(verb)) : all;
     return found(listed, this.#typed).slice(0, most);
@@ -103,4 +103,10 @@ export class Palette extends Dialog {
     this.close();
     this.raise(intent);
   }
+}
+
+/** Some pages, such as the side-by-side page, have no Share dialog. */
+function isOnThisPage({ intent }: Action): boolean {
+  const opensShare = intent.kind === "dialog" && intent.dialog === "share";
+  return !opensShare || document.querySelector("pg-share") !== null;
 }
