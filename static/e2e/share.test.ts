@@ -228,8 +228,10 @@ test("the tabs, the close button and the one primary button stay in place, and a
   assert.equal(await dialog.locator("footer .main:focus").count(), 1, "the buttons come before the preview's controls");
   await v.page.setViewportSize({ width: 390, height: 664 });
   await dialog.locator(".pane").evaluate((pane) => pane.scrollTo(0, 0));
-  const [shown, edit] = await Promise.all([".pane", "[data-act=edit]"].map((part) => dialog.locator(part).boundingBox()));
-  assert.ok(shown && edit && edit.y + edit.height <= shown.y + shown.height, "a phone shows the editor's button");
+  for (const part of ["[data-act=edit]", ".reach b"]) {
+    const [pane, box] = await Promise.all([".pane", part].map((one) => dialog.locator(one).boundingBox()));
+    assert.ok(pane && box && box.y + box.height <= pane.y + pane.height, `a phone shows ${part} without scrolling`);
+  }
   // A laptop at 200% and at 400% zoom.
   for (const [width, height] of [[640, 330], [320, 180]] as const) {
     await v.page.setViewportSize({ width, height });

@@ -176,8 +176,8 @@ export class ShareDialog extends Dialog {
       ? this.#address(host, "lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`))
       : this.#address(host, "story", t("ui.share.story.link"), story?.url && (this.#short.story ?? story.url), () => this.#shortenStory(model));
     const notes = html`
-      <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
       ${reachNote(origin, words, isLesson ? "site" : "file")}
+      <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
     `;
     // On a phone, the notes would push the editor's button out of view. Below an open editor, nobody would see them.
     const notesComeFirst = isLesson || this.#isEditing;
@@ -209,7 +209,7 @@ export class ShareDialog extends Dialog {
     const choice = link?.viewUrl && radios(t("ui.share.link"), { moment: t("ui.share.thisMoment"), live: t("ui.share.live") }, this.#cluster, choose);
     if (link?.viewUrl && this.#cluster === "live") {
       const { field, actions } = this.#address(host, "live", t("ui.share.live.link"), link.viewUrl);
-      const choices = html`${choice}${field}<p class="hint">${t("ui.share.live.use")}</p>${reachNote(origin, words, undefined)}`;
+      const choices = html`${choice}${field}${reachNote(origin, words, undefined)}<p class="hint">${t("ui.share.live.use")}</p>`;
       return { choices, preview: pagePreview(address(`/embed/v/${link.viewUrl.split("/").at(-1)}?${look()}`), words), actions };
     }
     const shorten = (): Promise<void> => this.#shortenMoment();
@@ -220,7 +220,7 @@ export class ShareDialog extends Dialog {
     }
     const preview = host.preview(pictureUrl(sessionUrl(model.stream), { picture: "stage", lang: language(), theme: pageTheme(), legend: false }, at, { from: 0, to: at }));
     if (!link?.url) return { choices: html`${choice}<p>${t("ui.share.long", { at })}</p>`, preview, actions: isExported() ? actions : [{ label: t("ui.share.shorten"), press: shorten }] };
-    return { choices: html`${choice}${field}<p class="hint">${t("ui.share.holds", { at })}</p>${reachNote(origin, words, "site")}`, preview, actions };
+    return { choices: html`${choice}${field}${reachNote(origin, words, "site")}<p class="hint">${t("ui.share.holds", { at })}</p>`, preview, actions };
   }
 
   /** A link's field, and the buttons that give it away. */
