@@ -43,6 +43,14 @@ function upgraded(root: Page | FrameLocator): Promise<void> {
   return root.locator('script[src*="/static/new/"]').first().waitFor({ state: "attached" });
 }
 
+/** The page reloads when a script fails to load. `evaluate` would reject if that interrupted it, but `waitForFunction` retries. */
+async function importMissingScript(page: Page): Promise<void> {
+  await page.waitForFunction((url) => {
+    import(url).catch(() => undefined);
+    return true;
+  }, "/static/old/on-demand.js");
+}
+
 /** Resolves to the status with which the server answers the page's next check for an upgrade. */
 async function probe(page: Page): Promise<number> {
   return (await page.waitForResponse((response) => response.request().method() === "HEAD")).status();
@@ -180,8 +188,8 @@ test("Build keeps its code, and the debugger and the grader their files", async 
     .locator('[type="file"]')
     .first()
     .setInputFiles({ name: "ann.js", mimeType: "text/javascript", buffer: Buffer.from("@") });
-  await build.page.evaluate('import("/static/old/on-demand.js").catch(() => {})');
-  await trace.page.evaluate('import("/static/old/on-demand.js").catch(() => {})');
+  await importMissingScript(build.page);
+  await importMissingScript(trace.page);
   for (const { page } of [build, trace, grader]) await upgraded(page);
   await build.page.locator(".cm-content", { hasText: "// my work" }).waitFor();
   await trace.page.locator('[data-trace="open"] pg-trace', { hasText: "voteTwice.ndjson" }).waitFor();
