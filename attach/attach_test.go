@@ -14,7 +14,7 @@ import (
 	"raftplayground/attach"
 )
 
-// config runs the test's own program with a flaw, or none.
+// config returns a configuration that runs the test program, optionally with a flaw.
 func config(t testing.TB, flaw string) attach.Config {
 	t.Helper()
 	return attach.Config{Program: []string{os.Args[0], "node", flaw}, Servers: 3, Dir: t.TempDir()}
@@ -157,7 +157,7 @@ func TestWhatAProgramDoesWrongIsSaid(t *testing.T) {
 type follower struct {
 	*attach.Recording
 	told string
-	seen int // how much of it has been waited for
+	seen int // how much of the trace await has consumed
 }
 
 func follow(t *testing.T) *follower {
@@ -170,7 +170,7 @@ func follow(t *testing.T) *follower {
 	return &follower{Recording: attach.Record(file)}
 }
 
-// await reads up to the next line that has this.
+// await reads up to the next line that contains the text.
 func (f *follower) await(t *testing.T, want string) {
 	t.Helper()
 	for {

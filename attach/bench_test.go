@@ -7,8 +7,8 @@ import (
 	"raftplayground/attach"
 )
 
-// BenchmarkMessages measures a message from one server to the next: through two pipes and the network, which lets it wait for nothing. With
-// one ball each message waits for the one before, so that is the delay; with many it is the throughput.
+// BenchmarkMessages measures a message between two servers, through two pipes and a network without delay. With one
+// ball, each message waits for the previous one, which gives the latency. With many, it gives the throughput.
 func BenchmarkMessages(b *testing.B) {
 	for _, balls := range []int{1, 100} {
 		b.Run(fmt.Sprintf("balls=%d", balls), func(b *testing.B) {
@@ -19,7 +19,7 @@ func BenchmarkMessages(b *testing.B) {
 			}
 			defer cluster.Close()
 			client := cluster.Client()
-			const most = 999 // between a request and its answer: clients do not wait for long. They end where they began
+			const most = 999 // messages per request: few enough that the client doesn't time out, and the last returns to the first server
 			b.ResetTimer()
 			sent := 0
 			for ; sent < b.N; sent += most / balls / 3 * 3 * balls {

@@ -12,33 +12,35 @@ import (
 
 const (
 	judgeEvery = 500 * time.Millisecond
-	judgeBound = 5 * time.Second  // for one key
-	recovery   = 20 * time.Second // in which all has to work again after the last fault
+	judgeBound = 5 * time.Second  // the time limit for checking one key
+	recovery   = 20 * time.Second // how long the cluster has to recover after the last fault
 )
 
-// Verdict is what a run has shown.
+// Verdict is the result of a check.
 type Verdict struct {
 	Found      []Finding
-	Broken     []string       // safety properties that the servers violate, going by their messages and trace lines
-	Undecided  []string       // keys whose history would take too long to judge
-	Unanswered []string       // keys that nobody could read at the end, when everything worked again
-	Outcomes   map[string]int // how many operations had each
-	Errors     map[string]int // that servers answered, with their texts
-	Messages   uint64         // between servers
+	Broken     []string       // violated safety properties, based on the servers' messages and trace lines
+	Undecided  []string       // keys whose linearizability check timed out
+	Unanswered []string       // keys that couldn't be read at the end, after all faults were removed
+	Outcomes   map[string]int // the number of operations with each outcome
+	Errors     map[string]int // the number of error replies, by their text
+	Messages   uint64         // the number of messages between servers
 
-	// Report is the trace page's verdict on the run. Besides Broken, it has the known mistakes that the servers make.
+	// Report is the trace checker's result for the run. It includes Broken, and any known mistakes that the servers
+	// make.
 	Report *tracecheck.Report
 	// Truncated is set if the trace was so long that Report covers only its beginning.
 	Truncated bool
 }
 
-// Good reports whether clients saw one copy of the data, and got an answer at the end. An undecided key is not good.
+// Good reports whether the run was safe and linearizable, and the cluster answered at the end. It is false if a key is
+// undecided.
 func (v Verdict) Good() bool {
 	return len(v.Found) == 0 && len(v.Broken) == 0 && len(v.Undecided) == 0 && len(v.Unanswered) == 0 && v.Outcomes[OK] > 0
 }
 
-// Check lets clients work while faults of these kinds happen. Then it mends everything, reads every key once more, and judges. It ends early
-// at the first finding.
+// Check runs a workload while it injects the given kinds of faults. Then it removes all faults, reads every key once
+// more, and checks the history. It stops early at the first finding.
 func (c *Cluster) Check(ctx context.Context, length time.Duration, w Workload, faults []string, tell func(string)) (Verdict, error) {
 	work, stop := context.WithTimeout(ctx, length)
 	defer stop()
@@ -55,7 +57,7 @@ func (c *Cluster) Check(ctx context.Context, length time.Duration, w Workload, f
 	var v Verdict
 	for round, due := 1, 1; len(v.Found) == 0 && len(v.Broken) == 0 && c.wait(work, judgeEvery); round++ {
 		v.Found, _ = c.history.judge(judgeBound)
-		if round == due { // each check starts from the beginning, so they get rarer
+		if round == due { // each check reads the whole trace, so check less and less often
 			due *= 4
 			if report, _, err := c.checker.check(work); err == nil {
 				v.Broken = violations(report)
@@ -94,11 +96,11 @@ func (c *Cluster) Check(ctx context.Context, length time.Duration, w Workload, f
 	return v, c.checker.finish(ctx, c, &v)
 }
 
-// Watch judges what clients see, and tells each finding, until the context ends.
+// Watch checks the clients' history for linearizability until ctx ends, and calls tell for each finding.
 func (c *Cluster) Watch(ctx context.Context, tell func(Finding)) {
 	judged, noted := make(chan Verdict, 1), map[string]bool{}
 	for wait(ctx, judgeEvery) {
-		go func() { // judging may take long, and ctx can't end it
+		go func() { // a check can be slow, and ctx can't cancel it
 			found, undecided := c.history.judge(judgeBound)
 			judged <- Verdict{Found: found, Undecided: undecided}
 		}()
@@ -125,7 +127,7 @@ func (c *Cluster) noteUndecided(keys []string, noted map[string]bool) {
 	}
 }
 
-// wait also ends when the run can't go on.
+// wait sleeps for d. It returns false if ctx ends or the run fails first.
 func (c *Cluster) wait(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-c.failed:
@@ -141,7 +143,7 @@ func (c *Cluster) wait(ctx context.Context, d time.Duration) bool {
 	return false
 }
 
-// readAll reads every key, and gives those that nobody could read.
+// readAll reads every key, and returns the keys that couldn't be read.
 func (c *Cluster) readAll(ctx context.Context) (unanswered []string) {
 	ctx, cancel := context.WithTimeout(ctx, recovery)
 	defer cancel()

@@ -20,7 +20,7 @@ type traceChecker struct {
 	truncated bool
 }
 
-// Write implements io.Writer. It is given whole lines.
+// Write implements io.Writer. The caller must pass whole lines.
 func (c *traceChecker) Write(lines []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -51,15 +51,15 @@ func (c *traceChecker) finish(ctx context.Context, cluster *Cluster, v *Verdict)
 	case v.Good():
 		result = `"test":{"result":"passed"}`
 	}
-	cluster.catchUp() // a line without a time of its own gets the time at which it is read
+	cluster.catchUp() // a line without a timestamp gets the time at which it is read
 	if result != "" {
 		cluster.trace.tell(result)
 	}
 	end := cluster.trace.now()
-	cluster.catchUp() // lines about what happened up to the end
+	cluster.catchUp() // collect the lines that were printed before the end
 	cluster.trace.flush(end, cluster.config.TraceEndsWithCheck)
 	c.mu.Lock()
-	if c.truncated && v.Good() { // without the result, the cut would look like the end of a run that may be stuck
+	if c.truncated && v.Good() { // without the result, a truncated trace would look like a stuck run
 		c.text = append(c.text, "{"+result+"}\n"...)
 	}
 	c.mu.Unlock()
@@ -70,7 +70,7 @@ func (c *traceChecker) finish(ctx context.Context, cluster *Cluster, v *Verdict)
 	return nil
 }
 
-// failure is what went wrong for the clients; empty if nothing did, or if no operation got far enough to tell.
+// failure describes what went wrong for the clients. It is empty if nothing did, or if no operation succeeded.
 func (v Verdict) failure() string {
 	switch {
 	case len(v.Found) > 0:
@@ -81,7 +81,7 @@ func (v Verdict) failure() string {
 	return ""
 }
 
-// violations describes the safety properties that the servers violate. Linearizability has a field of its own in a Verdict.
+// violations describes the violated safety properties, except linearizability, which Verdict.Found reports.
 func violations(report *tracecheck.Report) (all []string) {
 	for _, test := range report.Tests {
 		for _, f := range test.Findings {

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Operation is what a client asks for. Key, Value and Expect are JSON.
+// Operation is a client's request. Key, Value and Expect are JSON.
 type Operation struct {
 	Kind          string // "read", "write" or "cas"
 	Key           string
@@ -17,28 +17,28 @@ type Operation struct {
 // Outcomes of an operation.
 const (
 	OK       = "ok"
-	Mismatch = "mismatch" // a cas did not find what it expects
-	Unknown  = "unknown"  // it may have taken effect, or still do so
-	Failed   = "failed"   // it has not taken effect and never will
+	Mismatch = "mismatch" // a cas found another value than it expected
+	Unknown  = "unknown"  // the operation may have taken effect, or may do so later
+	Failed   = "failed"   // the operation has not taken effect and never will
 )
 
-// Client has one operation under way at a time.
+// Client sends operations to the cluster, one at a time.
 type Client struct {
 	cluster *Cluster
 	number  int
 	name    string
-	home    int // the server that it asks first, by number
+	home    int // the number of the server that it tries first
 	asked   uint64
-	replies chan *message // the answer to what it asked last
-	last    uint64        // msg_id
+	replies chan *message // the reply to its latest request
+	last    uint64        // the latest msg_id
 }
 
 const (
-	opPatience = 3 * time.Second       // how long a client looks for a server that takes an operation
-	pause      = 20 * time.Millisecond // after every server has refused
+	opPatience = 3 * time.Second       // how long a client tries to find a server that accepts an operation
+	pause      = 20 * time.Millisecond // the wait before a retry, after every server has refused
 )
 
-// Client adds a client. Their numbers begin at 1.
+// Client adds a client. Clients are numbered from 1.
 func (c *Cluster) Client() *Client {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -52,7 +52,7 @@ func (c *Cluster) client() *Client {
 	return client
 }
 
-// hear takes in an answer. The cluster is locked. Late ones are not waited for any more.
+// hear accepts the reply to the current request, and ignores late replies. The caller must hold the cluster's lock.
 func (c *Client) hear(m *message) {
 	if m.replyTo != 0 && m.replyTo == c.asked {
 		c.asked = 0
@@ -60,15 +60,15 @@ func (c *Client) hear(m *message) {
 	}
 }
 
-// patience is how long a client waits for one answer.
+// patience returns how long a client waits for one reply.
 func (c *Cluster) patience() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return max(time.Second, 10*(c.network.Latency+c.network.Jitter))
 }
 
-// Do carries out an operation, and gives its outcome and, of a read, what it read: "" for a key that is not there. A server that surely has
-// not carried it out is no end: the client asks the next.
+// Do runs an operation and returns its outcome. For a read, result is the value, or "" if the key doesn't exist. If a
+// server definitely didn't execute the operation, the client tries the next server.
 func (c *Client) Do(ctx context.Context, o Operation) (outcome, result string) {
 	c.cluster.history.invoke(c, o)
 	outcome, result = c.do(ctx, o)
@@ -101,7 +101,7 @@ func (c *Client) do(ctx context.Context, o Operation) (outcome, result string) {
 	}
 }
 
-// settled reads an answer. done is false if another server may do better.
+// settled interprets a reply. done is false if the client should try another server.
 func (c *Client) settled(o Operation, m *message) (outcome, result string, done bool) {
 	var body struct {
 		Value json.RawMessage `json:"value"`
@@ -130,7 +130,7 @@ func (c *Client) settled(o Operation, m *message) (outcome, result string, done 
 	}
 	c.cluster.history.refused(o.Kind, body.Code, body.Text)
 	switch {
-	case body.Code == codeNotSupported, body.Code == codeMalformed: // another server runs the same program
+	case body.Code == codeNotSupported, body.Code == codeMalformed: // every server runs the same program, so a retry can't help
 		return Failed, "", true
 	case !definite(body.Code) && o.Kind != "read":
 		return Unknown, "", true
@@ -138,7 +138,7 @@ func (c *Client) settled(o Operation, m *message) (outcome, result string, done 
 	return "", "", false
 }
 
-// ask sends the request and waits for the answer. sent says whether the server may have got it.
+// ask sends a request and waits for the reply. sent reports whether the server may have received the request.
 func (c *Client) ask(ctx context.Context, s *server, o Operation) (answer *message, sent bool) {
 	body := map[string]any{"type": o.Kind, "key": json.RawMessage(o.Key)}
 	switch o.Kind {
@@ -156,7 +156,7 @@ func (c *Client) ask(ctx context.Context, s *server, o Operation) (answer *messa
 		c.cluster.mu.Unlock()
 		return nil, false
 	}
-	select { // an answer that came too late
+	select { // discard a reply that arrived too late
 	case <-c.replies:
 	default:
 	}
@@ -172,7 +172,7 @@ func (c *Client) ask(ctx context.Context, s *server, o Operation) (answer *messa
 		return answer, true
 	case <-ctx.Done():
 	case <-late.C:
-	case <-down: // the connection breaks; what the server said before has been heard
+	case <-down: // the process exited, but it may have replied first
 		select {
 		case answer = <-c.replies:
 			return answer, true

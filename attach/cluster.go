@@ -14,28 +14,31 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// MaxServers is as many as the page can draw.
+// MaxServers is the largest cluster that the page can draw.
 const MaxServers = sim.MaxServers
 
-// DirVariable names, in the environment of each server, a directory of its own. It outlives a crash and is empty when the run begins.
+// DirVariable is the environment variable that gives each server its data directory. The directory is empty when the
+// run starts, and survives crashes.
 const DirVariable = "RAFT_DIR"
 
-// Config says what runs.
+// Config describes the program and the cluster to run.
 type Config struct {
-	Program []string // and its arguments
+	Program []string // the command and its arguments
 	Servers int
 	Network Network
 	// Dir holds the servers' directories.
 	Dir string
-	// Trace is written what happens. Nil: it is told to nobody.
+	// Trace, if set, receives the trace of the run.
 	Trace io.Writer
-	// TraceEndsWithCheck stops the trace where Check takes its verdict, so that a saved trace gets exactly the same one.
+	// TraceEndsWithCheck ends the trace at the moment of Check's verdict, so that checking a saved trace gives the same
+	// verdict.
 	TraceEndsWithCheck bool
-	// Logs is a directory for all that the servers print on standard error, in one file each. Empty: it is not saved.
+	// Logs, if set, is the directory in which each server's standard error is saved.
 	Logs string
-	// Ended is told when a server has ended by itself, once it had answered init. It is down then, as after a crash. Nil: that ends the run.
+	// Ended is called when a server exits by itself after it has replied to init. The server then counts as crashed. If
+	// Ended is nil, such an exit ends the run.
 	Ended func(why error)
-	// Patience is how long a server may take to answer init; 0: 20 s.
+	// Patience is how long a server may take to reply to init. The default is 20 s.
 	Patience time.Duration
 
 	// ZeroBased names the servers n0, n1 and so on, like Maelstrom's --node-count. Otherwise they start at n1, like its default.
@@ -51,7 +54,7 @@ type Config struct {
 
 func (c Config) hasStrongServices() bool { return c.StrongServices || !c.WeakServices && !c.ZeroBased }
 
-// Cluster is a program that runs as several servers.
+// Cluster runs one process of a program for each server.
 type Cluster struct {
 	config Config
 	trace  *trace
@@ -79,21 +82,21 @@ type Cluster struct {
 	stopWork func()
 }
 
-// server is one of the cluster's. Its process is nil while it is down.
+// server is a member of the cluster. Its process is nil while it is down.
 type server struct {
 	name    string
-	number  int // among all, from 0
+	number  int // its index in Cluster.servers
 	process *process
 	log     *stderrLog
 	frozen  bool
-	ending  bool          // it is being killed
-	inbox   []*message    // that have come while it stands still
-	init    *handshake    // of its latest process
+	ending  bool          // its process is being killed
+	inbox   []*message    // messages that arrived while it was frozen
+	init    *handshake    // the handshake with its latest process
 	sent    int           // messages to other servers since the last fault
 	down    chan struct{} // closed when its process has ended
 }
 
-// Refusal is an error of a command that changed nothing. Code is as in docs/reference/websocket.md.
+// Refusal is the error of a rejected command, which changed nothing. docs/reference/websocket.md lists the codes.
 type Refusal struct{ Code, Reason string }
 
 func (r Refusal) Error() string { return r.Reason }
@@ -106,7 +109,7 @@ func impossible(format string, args ...any) error {
 	return Refusal{"impossible", fmt.Sprintf(format, args...)}
 }
 
-// Start starts all servers and waits until they have answered init.
+// Start starts all servers and waits until they have replied to init.
 func Start(ctx context.Context, config Config) (*Cluster, error) {
 	if config.Patience == 0 {
 		config.Patience = 20 * time.Second
@@ -158,7 +161,7 @@ func Start(ctx context.Context, config Config) (*Cluster, error) {
 	return c, nil
 }
 
-// Servers are the names of all.
+// Servers returns the names of all servers.
 func (c *Cluster) Servers() []string {
 	var names []string
 	for _, s := range c.servers {
@@ -167,17 +170,17 @@ func (c *Cluster) Servers() []string {
 	return names
 }
 
-// Failed is closed when the program does something after which the run can't go on. Err says what.
+// Failed returns a channel that is closed when an error of the program ends the run. Err returns that error.
 func (c *Cluster) Failed() <-chan struct{} { return c.failed }
 
-// Err is why the run can't go on; nil if it can.
+// Err returns the error that ended the run, or nil.
 func (c *Cluster) Err() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.err
 }
 
-// fail ends the run. The first error counts. The cluster is locked.
+// fail ends the run, and records only the first error. The caller must hold c.mu.
 func (c *Cluster) fail(err error) {
 	if c.err == nil && !c.closing {
 		c.err = err
@@ -213,7 +216,7 @@ func (c *Cluster) Close() error {
 	return errors.Join(errs...)
 }
 
-// start runs the server's process and says init to it.
+// start starts a server's process and sends it init.
 func (c *Cluster) start(s *server) error {
 	dir := filepath.Join(c.config.Dir, s.name)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -265,7 +268,7 @@ func (c *Cluster) start(s *server) error {
 	return nil
 }
 
-// await waits until the server has answered init.
+// await waits until a server has replied to init.
 func (c *Cluster) await(ctx context.Context, s *server) error {
 	late := time.NewTimer(c.config.Patience)
 	defer late.Stop()
@@ -296,7 +299,7 @@ func (c *Cluster) await(ctx context.Context, s *server) error {
 	return c.err
 }
 
-// ended is told after all that the process has printed.
+// ended handles the exit of a server's process. It is called after all of the process's output has been read.
 func (c *Cluster) ended(s *server, why error, down chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -360,7 +363,7 @@ func (c *Cluster) Crash(name string) error {
 	return nil
 }
 
-// Restart runs a server's program again, with the same name and directory, and waits until it has answered init.
+// Restart starts a server again with the same name and directory, and waits until it has replied to init.
 func (c *Cluster) Restart(ctx context.Context, name string) error {
 	s := c.byName[name]
 	if s == nil {
@@ -372,7 +375,7 @@ func (c *Cluster) Restart(ctx context.Context, name string) error {
 	return c.await(ctx, s)
 }
 
-// Freeze lets a server's process stand still, where the system can do that.
+// Freeze suspends a server's process, if the operating system supports that.
 func (c *Cluster) Freeze(name string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -392,7 +395,7 @@ func (c *Cluster) Freeze(name string) error {
 	return nil
 }
 
-// Thaw lets it go on. It gets what has come in the meantime.
+// Thaw resumes a frozen server, and delivers the messages that arrived in the meantime.
 func (c *Cluster) Thaw(name string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -11,15 +11,15 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// maxClients is as many as the page can draw.
+// maxClients is the largest number of clients that the page can draw.
 const maxClients = 9
 
-// command is one of docs/reference/commands.md, as far as a cluster that is somebody's own program can carry it out.
+// command has the fields of the commands in docs/reference/commands.md that an attached program supports.
 type command struct {
 	ID       *int64     `json:"id"`
 	Do       string     `json:"do"`
 	Server   string     `json:"server"`
-	From, To string     // from and to
+	From, To string     // "from" and "to" in JSON
 	Both     bool       `json:"both"`
 	Groups   [][]string `json:"groups"`
 
@@ -39,7 +39,7 @@ type command struct {
 	Keys    int     `json:"keys"`
 }
 
-// Answer is what follows from a command: a line for who gave it.
+// Answer is the reply to a command.
 type Answer struct {
 	Kind   string `json:"kind"` // "ack" or "refused"
 	ID     *int64 `json:"id,omitempty"`
@@ -47,7 +47,8 @@ type Answer struct {
 	Reason string `json:"reason,omitempty"`
 }
 
-// Command carries out a command. It returns when that is done; a write, cas or read has begun then.
+// Command runs a command and returns when it is done. For a write, cas or read, it returns as soon as the operation has
+// started.
 func (c *Cluster) Command(ctx context.Context, raw []byte) Answer {
 	var asked command
 	err := json.Unmarshal(raw, &asked)
@@ -135,7 +136,7 @@ func (d *dispatcher) changeNetwork(asked *command) error {
 
 var integer = regexp.MustCompile(`^-?(0|[1-9][0-9]{0,14})$`)
 
-// encoded is a key or value as JSON. An integer is one: many programs know nothing else.
+// encoded returns a key or value as JSON. Integers become JSON numbers, because many programs support no other type.
 func encoded(text string) string {
 	if integer.MatchString(text) {
 		return text

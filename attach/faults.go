@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// Faults are the kinds that Disturb knows. Crashes come last: only a program that keeps its log on disk bears them.
+// Faults returns the kinds of faults that Disturb can inject. Crashes come last, because only a program that persists
+// its log survives them.
 func Faults() []string {
 	if !canFreeze {
 		return []string{"partition", "cut", "crash"}
@@ -17,14 +18,16 @@ func Faults() []string {
 	return []string{"partition", "cut", "freeze", "crash"}
 }
 
-// How long a fault lasts, and how long all is well after it. Timers of elections are within seconds in most programs of this kind.
+// The duration of a fault, and of the pause between faults. Most Maelstrom programs have election timeouts of a few
+// seconds at most.
 const (
 	shortestFault = time.Second
 	longestFault  = 5 * time.Second
 	calm          = 3 * time.Second
 )
 
-// Disturb causes one fault after another, each of one of these kinds, until the context ends. Then everything works again.
+// Disturb injects faults of the given kinds, one at a time, until ctx ends. It removes the last fault before it
+// returns.
 func (c *Cluster) Disturb(ctx context.Context, kinds []string, tell func(string)) error {
 	for len(kinds) > 0 && wait(ctx, calm) {
 		names := c.victims()
@@ -56,7 +59,8 @@ func (c *Cluster) Disturb(ctx context.Context, kinds []string, tell func(string)
 	return nil
 }
 
-// victims are all servers in random order. Half of the time the first is the one that has sent most of late: it leads, so its loss tells more.
+// victims returns all servers in random order. Half of the time, the first is the server that has sent the most
+// messages since the last fault. That server is probably the leader, whose failure is the better test.
 func (c *Cluster) victims() []string {
 	names := c.Servers()
 	rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
@@ -80,7 +84,7 @@ func wait(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// Mend heals all links, and brings back all servers.
+// Mend heals all links, resumes frozen servers and restarts crashed ones.
 func (c *Cluster) Mend(ctx context.Context) error {
 	c.mu.Lock()
 	cut := len(c.cuts) > 0

@@ -8,16 +8,16 @@ import (
 	"syscall"
 )
 
-// canFreeze reports whether the system can let a process stand still.
+// canFreeze reports whether the operating system can suspend a process.
 const canFreeze = true
 
-// group is a process with all that it has started, as long as that stays in its process group.
+// group is a process and the descendants that stay in its process group.
 type group struct {
 	mu  sync.Mutex
-	pid int // 0: killed
+	pid int // 0 after it was killed
 }
 
-// prepare puts the process into a group of its own, which Ctrl-C in the terminal does not reach either.
+// prepare gives the process a new process group, which also keeps the terminal's Ctrl-C from reaching it.
 func (*group) prepare(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
 
 func (g *group) started(cmd *exec.Cmd) { g.pid = cmd.Process.Pid }
@@ -32,8 +32,8 @@ func (g *group) signal(signal syscall.Signal) {
 	if g.pid == 0 {
 		return
 	}
-	_ = syscall.Kill(-g.pid, signal) // fails if all have ended
+	_ = syscall.Kill(-g.pid, signal) // fails if all of its processes have exited
 	if signal == syscall.SIGKILL {
-		g.pid = 0 // may soon be another's number
+		g.pid = 0 // the system may reuse the ID
 	}
 }

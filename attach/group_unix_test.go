@@ -33,7 +33,7 @@ func TestWhatTheProgramHasStartedEndsWithIt(t *testing.T) {
 	if err := cluster.Close(); err != nil {
 		t.Error(err)
 	}
-	if _, err := io.ReadAll(held); err != nil { // ends when nobody holds the other end
+	if _, err := io.ReadAll(held); err != nil { // returns when no process holds the other end
 		t.Error(err)
 	}
 }

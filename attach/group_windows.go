@@ -7,18 +7,18 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// canFreeze reports whether the system can let a process stand still.
+// canFreeze reports whether the operating system can suspend a process.
 const canFreeze = false
 
-// group is a process with all that it has started.
+// group is a process and its descendants.
 type group struct {
 	cmd *exec.Cmd
-	job windows.Handle // 0 if the system has none for it: then its children are on their own
+	job windows.Handle // 0 if no job could be created; kill then misses the descendants
 }
 
 func (*group) prepare(*exec.Cmd) {}
 
-// started puts the process into a job, which ends with this program, too.
+// started assigns the process to a job object, so that it is also killed when this program exits.
 func (g *group) started(cmd *exec.Cmd) {
 	g.cmd = cmd
 	job, err := windows.CreateJobObject(nil, nil)

@@ -15,35 +15,35 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// history has what clients asked for and were told, and says whether there is an explanation: one copy of the data on which the operations
-// took effect one after the other, each between its beginning and its end.
+// history records the clients' operations, and checks that they are linearizable: each must appear to take effect on a
+// single copy of the data, at some moment between its invocation and its return.
 type history struct {
 	trace *trace
 
 	mu      sync.Mutex
-	moments int64 // each beginning and end has its own
+	moments int64 // a logical clock that ticks at each invocation and return
 	ids     int64
 	current map[*Client]*operation
 	keys    map[string]*keyHistory
-	counts  map[string]int  // by outcome
-	errors  map[string]int  // that servers answered
-	missing map[string]bool // kinds of operations that the program does not know
+	counts  map[string]int  // the number of operations with each outcome
+	errors  map[string]int  // the number of error replies, by their text
+	missing map[string]bool // the kinds of operations that the program doesn't support
 }
 
-// keyHistory has the operations on one key, in the order in which they began.
+// keyHistory has the operations on one key, in the order of their invocation.
 type keyHistory struct {
 	operations  []*operation
-	changed     bool // since it was judged last
+	changed     bool // an operation has returned since the last check
 	undecided   bool // its last check timed out
 	unexplained *Finding
 }
 
-// operation is one of a client's. ended is 0 while it is under way.
+// operation is a recorded Operation. ended is 0 while it is in progress.
 type operation struct {
 	Operation
 	id, client      int64
 	began, ended    int64
-	at              time.Time // when it ended, or, under way, began
+	at              time.Time // when it ended, or when it began if it is in progress
 	outcome, result string
 }
 
@@ -52,11 +52,11 @@ func newHistory(t *trace) *history {
 		errors: map[string]int{}, missing: map[string]bool{}}
 }
 
-// refused counts an error that a server answered.
+// refused counts an error reply.
 func (h *history) refused(kind string, code int, text string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	const most = 50 // texts may have something in them that is never the same
+	const most = 50 // limits the map, because a text may contain an ID or a timestamp
 	if what := fmt.Sprintf("%s: error %d %s", kind, code, text); h.errors[what] > 0 || len(h.errors) < most {
 		h.errors[what]++
 	}
@@ -118,10 +118,10 @@ func (h *history) returned(c *Client, outcome, result string) {
 	h.trace.tell(fmt.Sprintf(`"client":%d,"return":{"id":%d,"outcome":%q%s}`, c.number, op.id, outcome, more))
 }
 
-// Finding is an answer that nothing explains.
+// Finding is a result that makes a key's history non-linearizable.
 type Finding struct {
 	Key string
-	// Operations are the last ones on the key, as text. The last of them is the answer.
+	// Operations describes the latest operations on the key. The last one has the impossible result.
 	Operations []string
 }
 
@@ -130,7 +130,8 @@ func (f Finding) String() string {
 		f.Key, strings.Join(f.Operations, "\n  "))
 }
 
-// judge looks again at the keys that have changed. It gives what it finds, one finding a key, and the keys that it can't decide within the bound.
+// judge checks the keys that have changed. It returns at most one finding for each key, and the keys whose check didn't
+// finish within bound.
 func (h *history) judge(bound time.Duration) (found []Finding, undecided []string) {
 	h.mu.Lock()
 	keys := slices.Sorted(maps.Keys(h.keys))
@@ -146,7 +147,7 @@ func (h *history) judge(bound time.Duration) (found []Finding, undecided []strin
 			continue
 		}
 		key.changed = false
-		var all []operation // as they are now
+		var all []operation // a copy, so that the check can run without the lock
 		for _, o := range key.operations {
 			all = append(all, *o)
 		}
@@ -169,7 +170,7 @@ func (h *history) judge(bound time.Duration) (found []Finding, undecided []strin
 	return found, undecided
 }
 
-// explained checks the operations on one key as they stood at a moment.
+// explained checks whether the operations on one key were linearizable up to the moment until.
 func explained(all []operation, until int64, bound time.Duration) check.Verdict {
 	seen := map[string]bool{} // values that a client has seen, or may have
 	for i := range all {
@@ -221,7 +222,7 @@ func explained(all []operation, until int64, bound time.Duration) check.Verdict 
 // modelOps maps Maelstrom's request types to the operations of the linearizability model.
 var modelOps = map[string]kv.Op{"read": kv.Get, "write": kv.Put, "cas": kv.CAS}
 
-// last finds the first answer that nothing explains, and gives it with some operations before it.
+// last finds the first result that isn't linearizable, and describes it and the operations just before it.
 func last(all []operation, bound time.Duration) []string {
 	var ends []int64
 	for i := range all {
@@ -247,7 +248,7 @@ func last(all []operation, bound time.Duration) []string {
 	return texts
 }
 
-// told is when the outcome was known, as things stood at a moment.
+// told returns when the operation ended, or when it began if it was still in progress at the moment until.
 func (o *operation) told(until int64) int64 {
 	if o.ended == 0 || o.ended > until {
 		return o.began

@@ -11,30 +11,30 @@ import (
 	"strings"
 )
 
-// message is one that a server, a client or a service has sent.
+// message is a message from a server, a client or a service.
 type message struct {
-	id        uint64 // of the trace
+	id        uint64 // its ID in the trace
 	src, dest string
-	from      string // the server that has sent it, whatever src says
-	line      []byte // the whole of it as JSON, without the end of the line
+	from      string // the server that printed it, which may differ from src
+	line      []byte // the whole message as JSON, without the newline
 	body      json.RawMessage
 	hasID     bool     // whether the line has an id field already
 	extra     []string // the fields of its envelope that Maelstrom would reject
 	head
 }
 
-// head is what the protocol itself reads of a body.
+// head has the fields of a body that the protocol defines.
 type head struct {
 	kind    string // its "type"
 	msgID   json.RawMessage
-	replyTo uint64 // its "in_reply_to"; 0 if there is none that one of our clients could have given
+	replyTo uint64 // its "in_reply_to"; 0 if that is missing or isn't an unsigned integer
 }
 
-// errNoMessage says what a line of standard output has to be.
+// errNoMessage explains the required format of a line of standard output.
 var errNoMessage = errors.New(`every line must be a JSON message such as {"src": "n1", "dest": "c1", "body": {"type": "init_ok", "in_reply_to": 1}}; ` +
 	"send all other output to standard error")
 
-// parseMessage reads a line. The message keeps it.
+// parseMessage parses a line. The message refers to line, so the caller must not reuse it.
 func parseMessage(line []byte) (*message, error) {
 	var envelope map[string]json.RawMessage
 	if err := json.Unmarshal(line, &envelope); err != nil {
@@ -111,7 +111,7 @@ func (m *message) fields() []string {
 	return slices.Sorted(maps.Keys(body))
 }
 
-// newMessage is one of our own. The body is an object.
+// newMessage creates a message from a client or a service. body must encode as a JSON object.
 func newMessage(src, dest, kind string, body any) *message {
 	encoded, err := json.Marshal(body)
 	if err != nil {
@@ -121,7 +121,7 @@ func newMessage(src, dest, kind string, body any) *message {
 	return &message{src: src, dest: dest, line: line, body: encoded, head: head{kind: kind}}
 }
 
-// Codes of errors by which something follows from them. A server may invent more, from 1000 on.
+// The Maelstrom error codes that this package interprets. Programs may define their own codes, starting at 1000.
 const (
 	codeNodeNotFound           = 1
 	codeNotSupported           = 10
@@ -134,7 +134,7 @@ const (
 	codeConflict               = 30
 )
 
-// definite reports whether an error says that the operation has not taken effect, and never will.
+// definite reports whether an error code means that the operation has not taken effect and never will.
 func definite(code int) bool {
 	switch code {
 	case codeNodeNotFound, codeNotSupported, codeTemporarilyUnavailable, codeMalformed, codeAbort, codeKeyDoesNotExist, codeKeyExists,
@@ -144,7 +144,7 @@ func definite(code int) bool {
 	return false
 }
 
-// errorBody is the body of an answer that refuses.
+// errorBody is the body of an error reply.
 type errorBody struct {
 	Type      string          `json:"type"`
 	InReplyTo json.RawMessage `json:"in_reply_to,omitempty"`

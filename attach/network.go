@@ -8,21 +8,21 @@ import (
 	"time"
 )
 
-// Network says how messages between servers travel. Those of clients and services take no time and are never lost: a client stands
-// beside its server.
+// Network describes the links between servers. Messages to and from clients and services arrive at once and are never
+// lost.
 type Network struct {
 	Latency, Jitter time.Duration // a message takes Latency to Latency+Jitter
-	// The share that is lost, arrives twice, or is held back so that later ones overtake it.
+	// The fractions of messages that are lost, delivered twice, or delayed so that later ones overtake them.
 	Loss, Duplicate, Reorder float64
 }
 
-// heldBack is how much longer a message takes that others are to overtake. Heartbeats are as far apart in most programs.
+// heldBack is the extra delay of a reordered message. It is about the heartbeat interval of most programs.
 const heldBack = 100 * time.Millisecond
 
-// link is a direction between two servers.
+// link is one direction of the connection between two servers.
 type link struct{ from, to string }
 
-// fly sends a message from one server to another. The cluster is locked.
+// fly sends a message from one server to another. The caller must hold c.mu.
 func (c *Cluster) fly(m *message) {
 	c.sent++
 	m.id = c.sent
@@ -47,7 +47,7 @@ func (c *Cluster) fly(m *message) {
 	}
 }
 
-// delay is how long one message takes.
+// delay returns a random delay for one message.
 func (n Network) delay() time.Duration {
 	delay := n.Latency
 	if n.Jitter > 0 {
@@ -67,7 +67,7 @@ func (c *Cluster) schedule(m *message, delay time.Duration, dies bool) {
 	c.inFlight.add(m, delay, dies)
 }
 
-// arrive hands a message to the server that it is for. One that stands still gets it when it goes on.
+// arrive delivers a message to its destination. A frozen server receives it when it resumes.
 func (c *Cluster) arrive(m *message) {
 	s := c.byName[m.dest]
 	switch {
@@ -94,7 +94,7 @@ func (c *Cluster) lose(m *message) {
 	}
 }
 
-// SetNetwork changes how messages travel from now on.
+// SetNetwork changes the network's settings for future messages.
 func (c *Cluster) SetNetwork(n Network) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -102,7 +102,7 @@ func (c *Cluster) SetNetwork(n Network) {
 	c.tellNetwork()
 }
 
-// Network says how messages travel.
+// Network returns the network's current settings.
 func (c *Cluster) Network() Network {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -115,7 +115,8 @@ func (c *Cluster) tellNetwork() {
 		n.Latency.Microseconds(), n.Jitter.Microseconds(), n.Loss, n.Duplicate, n.Reorder))
 }
 
-// Cut lets no message pass from one server to another, and with both none back. What is on its way is lost.
+// Cut drops all messages from one server to another, including those in flight. If both is set, it cuts both
+// directions.
 func (c *Cluster) Cut(from, to string, both bool) error {
 	return c.changeCuts(func() {
 		c.cuts[link{from, to}] = true
@@ -125,7 +126,7 @@ func (c *Cluster) Cut(from, to string, both bool) error {
 	}, from, to)
 }
 
-// Heal lets messages pass both ways again.
+// Heal restores both directions of a link.
 func (c *Cluster) Heal(from, to string) error {
 	return c.changeCuts(func() {
 		delete(c.cuts, link{from, to})
@@ -133,7 +134,8 @@ func (c *Cluster) Heal(from, to string) error {
 	}, from, to)
 }
 
-// Partition lets servers reach each other only inside a group that they share. Those that are in none form one more. It replaces all cuts.
+// Partition replaces all cuts, so that two servers can reach each other only if they share a group. Servers that aren't
+// listed form one more group.
 func (c *Cluster) Partition(groups ...[]string) error {
 	return c.changeCuts(func() {
 		clear(c.cuts)
@@ -159,7 +161,7 @@ func together(a, b string, groups [][]string) bool {
 	return inNone
 }
 
-// HealAll leaves no cut.
+// HealAll restores all links.
 func (c *Cluster) HealAll() {
 	_ = c.changeCuts(func() { clear(c.cuts) })
 }

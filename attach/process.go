@@ -16,13 +16,13 @@ import (
 )
 
 const (
-	longestLine = 16 << 20 // bytes of a message
-	lastLines   = 300      // of standard error, kept for whoever asks why a process has ended
-	toldLines   = 20       // of these
+	longestLine = 16 << 20 // the maximum size of a message, in bytes
+	lastLines   = 300      // how many lines of standard error are stored to explain an exit
+	toldLines   = 20       // how many of those lines an error shows
 	lingering   = time.Second
 )
 
-// process is one run of the program. Whatever it starts in its process group ends with it.
+// process is a running instance of the program. When it exits, the rest of its process group is killed.
 type process struct {
 	cmd    *exec.Cmd
 	group  group
@@ -36,12 +36,12 @@ type process struct {
 	last   []string // the end of its standard error
 }
 
-// hearer is told what a process prints, and at last why it ended.
+// hearer receives the output of a process, and then its exit status.
 type hearer struct {
 	stdout func(line []byte) // may keep the line
 	stderr func(line []byte)
 	log    io.Writer       // gets standard error byte for byte
-	ended  func(why error) // after everything it has printed; nil for exit code 0
+	ended  func(why error) // called after all output; why is nil for exit code 0
 }
 
 // run starts the program.
@@ -88,10 +88,10 @@ func run(program []string, env []string, h hearer) (*process, error) {
 	})
 	go func() {
 		err := p.cmd.Wait()
-		p.group.kill() // its children
+		p.group.kill() // kill its children
 		_ = files[2].its.Close()
 		for _, f := range files[1:] {
-			_ = f.ours.SetReadDeadline(time.Now().Add(lingering)) // a child in a group of its own may hold the other end
+			_ = f.ours.SetReadDeadline(time.Now().Add(lingering)) // a child in another process group may keep the pipe open
 		}
 		reading.Wait()
 		p.close()
@@ -101,7 +101,8 @@ func run(program []string, env []string, h hearer) (*process, error) {
 	return p, nil
 }
 
-// read calls take for each whole line. What follows the last end of a line is no line: the process was killed while it wrote.
+// read calls take for each complete line. It drops a last line without a newline, which means that the process was
+// killed while writing.
 func read(from io.Reader, take func(line []byte)) {
 	lines := bufio.NewReaderSize(from, 64<<10)
 	var long []byte
@@ -127,7 +128,7 @@ func read(from io.Reader, take func(line []byte)) {
 	}
 }
 
-// send puts a line into the queue for its standard input. A process that reads slowly delays nobody else.
+// send queues a line for the process's standard input, so that a slow reader doesn't block the cluster.
 func (p *process) send(line []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -152,10 +153,11 @@ func (p *process) write() {
 		p.mu.Unlock()
 		for line := range bytes.Lines(lines) {
 			if _, err := p.stdin.Write(line); err != nil {
-				return // it has ended, or closed its standard input
+				return // the process has exited, or closed its standard input
 			}
-			// A program that waits with select, and then reads one line through a buffer, does not see a second one that came with it before a
-			// third comes. It would be late for ever after, so it gets one at a time, as far as that goes.
+			// Some programs wait with select and then read one line through a buffer. If two lines arrive together,
+			// they don't see the second until a third arrives, and stay one message behind. So wait briefly until each
+			// line has been read.
 			for wait := 20 * time.Microsecond; wait < time.Millisecond && unread(p.stdin) > 0; wait *= 2 {
 				time.Sleep(wait)
 			}
@@ -183,10 +185,11 @@ func (p *process) remember(line []byte) {
 	p.last = append(p.last, string(line[:min(len(line), most)]))
 }
 
-// lastWords is how programs begin to say why they end: Go, Rust, Java. Others, as Python, say it in their last line.
+// lastWords matches the first line of a crash report in Go, Rust and Java. Python and others print the reason on the
+// last line.
 var lastWords = regexp.MustCompile(`^(panic: |fatal error: |thread '.*' (\(\d+\) )?panicked at |Exception in thread )`)
 
-// said is what it printed on standard error of its end, to be put behind an error.
+// said returns the part of standard error that best explains an exit, for use in an error message.
 func (p *process) said() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

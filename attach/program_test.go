@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// TestMain lets the test's own binary be the program that clusters run: with "node" and what is special about it as arguments.
+// TestMain lets clusters run the test binary as their program. Its arguments are then "node" and the flaw to simulate.
 func TestMain(m *testing.M) {
 	if len(os.Args) == 3 && os.Args[1] == "node" {
 		node{flaw: os.Args[2]}.run()
@@ -19,7 +19,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// node is a store of which n1 has the only copy, on disk. The others pass requests on.
+// node is a key-value store whose only copy is on n1's disk. The other servers forward requests to n1.
 type node struct {
 	flaw   string
 	id     string
@@ -90,7 +90,8 @@ func (n *node) request(m envelope) {
 	}
 }
 
-// juggle throws as many balls as the key says, each as many times as the value says, and answers when all are down.
+// juggle passes messages (balls) between servers, and replies when all have finished. The key is the number of balls,
+// and the value is the number of passes for each.
 func (n *node) juggle(m envelope) {
 	n.balls, _ = m.Body["key"].(float64)
 	for range int(n.balls) {

@@ -8,22 +8,22 @@ import (
 	"sync"
 )
 
-// Recording is a trace in a file. It can be followed from its beginning while it grows.
+// Recording is a trace in a file. Readers can follow it from the beginning while it grows.
 type Recording struct {
 	file *os.File
 
 	mu     sync.Mutex
 	size   int64
 	ended  bool
-	change chan struct{} // closed when there is more, or the end
+	change chan struct{} // closed when the trace grows or ends
 }
 
-// Record begins a trace in an empty file.
+// Record starts a recording in an empty file.
 func Record(file *os.File) *Recording {
 	return &Recording{file: file, change: make(chan struct{})}
 }
 
-// Write implements io.Writer. It is given whole lines.
+// Write implements io.Writer. The caller must pass whole lines.
 func (r *Recording) Write(lines []byte) (int, error) {
 	n, err := r.file.Write(lines)
 	r.mu.Lock()
@@ -38,7 +38,7 @@ func (r *Recording) changed() {
 	r.change = make(chan struct{})
 }
 
-// End says that nothing follows.
+// End marks the trace as complete.
 func (r *Recording) End() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -48,10 +48,10 @@ func (r *Recording) End() {
 	}
 }
 
-// piece is how much a reader gets at once, in bytes, but for a line that is longer.
+// piece is the most bytes that Next returns at once, unless a single line is longer.
 const piece = 256 << 10
 
-// Next waits for what follows an offset, and gives whole lines. At the end it gives io.EOF.
+// Next waits for data after offset, and returns whole lines. It returns io.EOF at the end of a complete trace.
 func (r *Recording) Next(ctx context.Context, offset int64) ([]byte, error) {
 	for {
 		r.mu.Lock()

@@ -18,7 +18,7 @@ type router struct {
 	warned   map[string]bool
 }
 
-// hear takes a line of a server's standard output.
+// hear handles a line of a server's standard output.
 func (r *router) hear(s *server, line []byte) {
 	m, err := parseMessage(line)
 	c := r.cluster

@@ -27,10 +27,10 @@ func services(strong bool, pick func(n int) int) map[string]service {
 	return all
 }
 
-// reply is what a service sends back.
+// reply returns the service's reply to a message.
 func (s service) reply(name string, m *message) *message {
 	var body map[string]json.RawMessage
-	_ = json.Unmarshal(m.body, &body) // parseMessage has seen that it is an object
+	_ = json.Unmarshal(m.body, &body) // parseMessage has checked that it is an object
 	encoded, _ := json.Marshal(s(request{m.src, m.kind, body}))
 	var fields map[string]json.RawMessage
 	_ = json.Unmarshal(encoded, &fields)
@@ -140,7 +140,7 @@ func (s lwwStore) answer(r request) any {
 	return s.replicas[s.pick(len(s.replicas))].answer(r)
 }
 
-// clock gives every request a number above all before it.
+// clock is lin-tso. Each request gets a higher timestamp than all earlier ones.
 type clock uint64
 
 func (c *clock) answer(r request) any {
@@ -152,7 +152,7 @@ func (c *clock) answer(r request) any {
 	return okBody{Type: "ts_ok", TS: &now}
 }
 
-// canonical is the same text for all texts of one JSON value.
+// canonical normalizes JSON, so that equal values have the same text.
 func canonical(value json.RawMessage) string {
 	if len(value) == 0 {
 		return "null"

@@ -9,7 +9,7 @@ import (
 // stderrLog keeps everything that one server prints on standard error, across its restarts. A nil log keeps nothing.
 type stderrLog struct {
 	file *os.File
-	err  error // of the first write that failed
+	err  error // the first write error
 }
 
 // LogFile returns the file in a Config.Logs directory that holds a server's standard error.

@@ -15,10 +15,11 @@ import (
 	"unicode/utf8"
 )
 
-// settling is how long a line waits for earlier ones: a server's own lines come through a pipe, some time after what they tell.
+// settling is how long lines are buffered for sorting. A server's own trace lines come through a pipe, so they arrive
+// late.
 const settling = 50 * time.Millisecond
 
-// trace tells what happens, in order of time. Its format is that of docs/reference/traces.md. A nil trace tells nothing.
+// trace writes the events of a run in time order, in the format of docs/reference/traces.md. A nil trace discards them.
 type trace struct {
 	out   io.Writer
 	began time.Time
@@ -27,9 +28,9 @@ type trace struct {
 
 	mu     sync.Mutex
 	lines  []told
-	ended  bool // no more lines are taken
+	ended  bool // new lines are dropped
 	closed bool
-	err    error // of the first write that failed; nothing is written after it
+	err    error // the first write error; nothing is written after it
 	stop   chan struct{}
 	done   chan struct{}
 }
@@ -45,10 +46,10 @@ func newTrace(out io.Writer) *trace {
 	return t
 }
 
-// now is Unix time in µs, and never goes back.
+// now returns the Unix time in µs. It never decreases.
 func (t *trace) now() int64 { return t.began.UnixMicro() + time.Since(t.began).Microseconds() }
 
-// tell adds an event of now: fields of a JSON object, without the braces.
+// tell adds an event at the current time. fields is a JSON object without its braces.
 func (t *trace) tell(fields string) {
 	if t != nil {
 		t.add(t.now(), fields)
@@ -60,7 +61,7 @@ func (t *trace) add(at int64, fields string) {
 	line = append(line, `{"t":`...)
 	line = strconv.AppendInt(line, at, 10)
 	line = append(append(append(line, ','), fields...), "}\n"...)
-	if !utf8.Valid(line) { // programs print what they like
+	if !utf8.Valid(line) { // programs may print any bytes
 		line = bytes.ToValidUTF8(line, []byte("\uFFFD"))
 	}
 	t.mu.Lock()
@@ -85,7 +86,7 @@ func (t *trace) write() {
 	}
 }
 
-// flush writes the lines up to a moment. If it is the last one, later lines are dropped.
+// flush writes the lines up to the time until. If last is set, all later lines are dropped.
 func (t *trace) flush(until int64, last bool) {
 	t.flushing.Lock()
 	defer t.flushing.Unlock()
@@ -118,7 +119,7 @@ func (t *trace) flush(until int64, last bool) {
 	}
 }
 
-// close writes what has been told, and says whether all of it could be written.
+// close writes the remaining lines, and returns the first write error.
 func (t *trace) close() error {
 	if t == nil {
 		return nil
@@ -134,13 +135,13 @@ func (t *trace) close() error {
 	return t.err
 }
 
-// quoted is a text as JSON.
+// quoted returns text as a JSON string.
 func quoted(text string) string {
 	encoded, _ := json.Marshal(text) // can't fail
 	return string(encoded)
 }
 
-// note tells text that a server printed.
+// note adds a line of plain text that a server printed.
 func (t *trace) note(server string, text []byte) {
 	const most = 1000
 	if t == nil || len(bytes.TrimSpace(text)) == 0 {
@@ -149,15 +150,16 @@ func (t *trace) note(server string, text []byte) {
 	t.tell(`"server":"` + server + `","note":` + quoted(strings.ToValidUTF8(string(text[:min(len(text), most)]), "")))
 }
 
-// notes lets through what a server prints as text, but for floods: some programs print every message, and nobody could read anything else.
+// notes limits the rate of a server's plain text lines. Some programs log every message, which would bury the rest of
+// the trace.
 type notes struct {
-	began   time.Time // of the second that is counted
+	began   time.Time // the start of the current second
 	told    int
 	leftOut int
 }
 
 func (n *notes) print(t *trace, server string, text []byte) {
-	const most = 100 // a second
+	const most = 100 // lines per second
 	if now := time.Now(); now.Sub(n.began) > time.Second {
 		if n.leftOut > 0 {
 			t.note(server, fmt.Appendf(nil, "(%d more lines, which are only in the server's log file)", n.leftOut))
@@ -172,16 +174,17 @@ func (n *notes) print(t *trace, server string, text []byte) {
 	t.note(server, text)
 }
 
-// ours are fields of a trace that the network tells by itself, and better: it knows what becomes of a message.
+// ours lists the trace fields that this package writes itself. A server's versions are ignored, because only the
+// network knows whether a message was delivered.
 var ours = []string{"t", "server", "run", "start", "crash", "send", "receive", "lost", "cuts", "test"}
 
-// traceLine reads a line that a server printed on standard error, if it is one of a trace.
+// traceLine parses a line of a server's standard error, and reports whether it is a trace line.
 func traceLine(server string, text []byte) (fields map[string]json.RawMessage, ok bool) {
 	if !bytes.HasPrefix(text, []byte("{")) || json.Unmarshal(text, &fields) != nil || fields["t"] == nil && fields["server"] == nil {
 		return nil, false
 	}
 	if itself, err := strconv.Atoi(string(fields["server"])); err == nil {
-		if vote, err := strconv.Atoi(string(fields["votedFor"])); err == nil && vote >= 0 { // it counts servers from 0, from 1, or as it likes
+		if vote, err := strconv.Atoi(string(fields["votedFor"])); err == nil && vote >= 0 { // programs number their servers from 0 or from 1
 			number, _ := strconv.Atoi(strings.TrimPrefix(server, "n"))
 			fields["votedFor"] = json.RawMessage(`"n` + strconv.Itoa(number+vote-itself) + `"`)
 		}
@@ -189,7 +192,7 @@ func traceLine(server string, text []byte) (fields map[string]json.RawMessage, o
 	return fields, true
 }
 
-// merge takes in such a line.
+// merge adds a line from traceLine to the trace.
 func (t *trace) merge(name string, fields map[string]json.RawMessage) {
 	if t == nil {
 		return
@@ -203,7 +206,8 @@ func (t *trace) merge(name string, fields map[string]json.RawMessage) {
 	}
 }
 
-// when is the moment that a server means by its "t", or now, if that is not the time of day or too coarse to say what came first.
+// when converts a server's "t" to Unix time in µs. It returns the current time if "t" isn't a wall clock time, or is
+// too coarse to order events.
 func (t *trace) when(own json.RawMessage) int64 {
 	now := t.now()
 	at, err := strconv.ParseFloat(string(own), 64)
@@ -221,7 +225,7 @@ func (t *trace) when(own json.RawMessage) int64 {
 	return now
 }
 
-// paper has the fields of messages by their names in the paper, without regard to case and underscores.
+// paper maps lowercase field names without underscores to their spelling in the Raft paper.
 var paper = map[string]string{}
 
 func init() {
@@ -232,7 +236,7 @@ func init() {
 	}
 }
 
-// paperFields gives those fields of a body that the paper names, each with a comma before it.
+// paperFields returns the fields of a body that the paper defines, as JSON with a comma before each.
 func paperFields(body json.RawMessage) string {
 	var fields map[string]json.RawMessage
 	if json.Unmarshal(body, &fields) != nil {
@@ -253,7 +257,7 @@ func paperFields(body json.RawMessage) string {
 	return strings.Join(all, "")
 }
 
-// entries are told as they are if they have terms, else by their number.
+// entries returns the entries unchanged if each has a term, and otherwise their count.
 func entries(value json.RawMessage) json.RawMessage {
 	var all []json.RawMessage
 	if json.Unmarshal(value, &all) != nil {

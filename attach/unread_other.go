@@ -4,5 +4,5 @@ package attach
 
 import "os"
 
-// unread is not known here.
+// unread always returns 0, because it is implemented only for Linux.
 func unread(*os.File) int { return 0 }

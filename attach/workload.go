@@ -9,35 +9,37 @@ import (
 	"time"
 )
 
-// Workload is what clients do by themselves. Keys and values are integers, as in Maelstrom's lin-kv: a program may know no others.
+// Workload describes the operations that clients generate. Keys and values are integers, as in Maelstrom's lin-kv,
+// because a program may support no other type.
 type Workload struct {
 	Clients int
-	Rate    float64 // operations a second, of all together
-	Reads   float64 // the share of reads; a third of the others are cas
-	Keys    int     // in use at once
+	Rate    float64 // operations per second, for all clients together
+	Reads   float64 // the fraction of reads; a third of the other operations are cas
+	Keys    int     // the number of keys in use at a time
 }
 
-// keyLife is how many operations a key serves. Another takes its place then: to judge a long history takes long.
+// keyLife is how many operations use a key before a new key replaces it, because long histories are slow to check.
 const keyLife = 400
 
-// worker is a workload at work.
+// worker runs a workload.
 type worker struct {
 	Workload
 	cluster *Cluster
 
 	mu     sync.Mutex
 	keys   []*usedKey
-	next   int // key
+	next   int // the name of the newest key
 	values int
 }
 
 type usedKey struct {
 	name int
 	uses int
-	last string // a value that it has held
+	last string // a recent value of the key
 }
 
-// Work replaces the workload. One without clients ends it. It returns when the operations of the one before have ended.
+// Work replaces the workload, after waiting for the previous workload's operations to end. A workload without clients
+// stops it.
 func (c *Cluster) Work(w Workload) {
 	c.working.Lock()
 	defer c.working.Unlock()
@@ -70,7 +72,7 @@ func (c *Cluster) Work(w Workload) {
 	}
 }
 
-// run carries out one client's operations at even distances. The clients begin one after the other.
+// run sends one client's operations at regular intervals. turn staggers the clients' first operations.
 func (w *worker) run(ctx context.Context, client *Client, turn int) {
 	every := time.Duration(float64(w.Clients) / w.Rate * float64(time.Second))
 	next := time.Now().Add(every * time.Duration(turn) / time.Duration(w.Clients))
@@ -106,7 +108,7 @@ func (w *worker) choose() (*usedKey, Operation) {
 	if rand.Float64() < w.Reads {
 		return key, o
 	}
-	w.values++ // no two are the same, so that a read says whose value it found
+	w.values++ // values are unique, so that a read identifies the write that it saw
 	o.Kind, o.Value = "write", strconv.Itoa(w.values)
 	if key.last != "" && !w.cluster.history.lacks("cas") && rand.IntN(3) == 0 {
 		o.Kind, o.Expect = "cas", key.last
