@@ -11,25 +11,6 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// commandsOf lists the commands in the menu of each kind of move, including those of the dialogs that it opens.
-var commandsOf = map[string][]string{
-	"crash":     {sim.DoCrash, sim.DoRestart},
-	"timeout":   {sim.DoTimeout, sim.DoAlign},
-	"freeze":    {sim.DoFreeze, sim.DoThaw},
-	"partition": {sim.DoPartition, sim.DoHealAll},
-	"link":      {sim.DoCut, sim.DoHeal, sim.DoHealAll},
-	"message":   {sim.DoDrop, sim.DoDeliver, sim.DoDuplicate, sim.DoDelay},
-	"write":     {sim.DoWrite, sim.DoCAS, sim.DoDelete, sim.DoWorkload},
-	"read":      {sim.DoRead},
-	"members":   {sim.DoAddServer, sim.DoPromote, sim.DoDemote, sim.DoRemoveServer, sim.DoJoint, sim.DoLeaveJoint, sim.DoForce},
-	"transfer":  {sim.DoTransfer},
-	"snapshot":  {sim.DoSnapshot},
-	"disk":      {sim.DoDisk, sim.DoWipe},
-	"clock":     {sim.DoDrift},
-	"options":   {sim.DoConfigure},
-	"rules":     {sim.DoBreak, sim.DoMend},
-}
-
 // maxSplit is the size of the largest cluster whose partitions and sets of voters are all tried.
 const maxSplit = 5
 

@@ -2,14 +2,14 @@ package lesson
 
 import (
 	"slices"
-	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"raftplayground/internal/taskmenus"
 )
 
-// moves lists the kinds of move that a task can offer. The player has a menu for each (static/src/commands/menus/moves.ts).
-var moves = vocabulary{"kind of move", strings.Fields(
-	"crash timeout freeze partition link message write read members transfer snapshot disk clock options rules")}
+// moves lists the kinds of move that a task can offer.
+var moves = vocabulary{"kind of move", taskmenus.Names()}
 
 // maxOffers is how many buttons fit next to All actions on a phone.
 const maxOffers = 4

@@ -1,4 +1,4 @@
-// Command pagetables generates the front end's copies of Go's tables of commands, panels, presets and rules.
+// Command pagetables generates the front end's copies of Go's tables of commands, task menus, panels, presets and rules.
 package main
 
 //go:generate go run .
@@ -9,11 +9,13 @@ import (
 	"log"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/counterexample"
 	"raftplayground/internal/draw/panels"
+	"raftplayground/internal/taskmenus"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
@@ -37,6 +39,7 @@ func files() map[string]string {
 	return map[string]string{
 		"src/wire/action-table.ts":     script(actionType(), raftOnly()),
 		"src/wire/category-table.ts":   script(categoryTable()),
+		"src/wire/move-table.ts":       script(moveNames(), moveTable()),
 		"src/browser/panel-table.ts":   script(panelTable()),
 		"src/commands/preset-table.ts": script(presetTable()),
 		"src/commands/rule-table.ts":   script(ruleList("rulesWithCounterexample", counterexample.Rules()), ruleList("rulesWithStory", counterexample.RulesWithStory())),
@@ -125,6 +128,25 @@ func categoryTable() string {
 		}
 	}
 	return text + "}"
+}
+
+func moveNames() string {
+	list, _ := json.Marshal(taskmenus.Names())
+	return "export const moveNames = " + string(list) + " as const"
+}
+
+// moveTable marks a dialog with an ellipsis, because some have the name of a command.
+func moveTable() string {
+	text := "export const moveTable = {\n"
+	for _, menu := range taskmenus.All {
+		items := slices.Clone(menu.Items)
+		if menu.Dialog != "" {
+			items = append(items, menu.Dialog+"…")
+		}
+		list, _ := json.Marshal(items)
+		text += fmt.Sprintf("  %s: %s,\n", menu.Name, list)
+	}
+	return text + "} as const"
 }
 
 func panelTable() string {

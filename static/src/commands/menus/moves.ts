@@ -1,6 +1,7 @@
-// The kinds of move that a task can offer. Each is a menu in which the learner picks the target. See lesson/offers.go.
+// The kinds of move that a task can offer. Each is a menu in which the learner picks the target. See internal/taskmenus.
 
 import type { Move } from "../../lesson/deck";
+import { moveTable } from "../../wire/move-table";
 import type { Command } from "../../wire/protocol";
 import type { Context } from "../context";
 import type { Dialog, SettingsTab } from "../intent";
@@ -9,23 +10,7 @@ import { serverGroups, stackGroups } from "./menus";
 import { allActions } from "./palette";
 
 /** The commands, dialogs and settings of each kind of move. */
-const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog | SettingsTab}…`)[]>> = {
-  crash: ["crash", "restart"],
-  timeout: ["timeout", "align"],
-  freeze: ["freeze", "thaw"],
-  partition: ["partition", "healAll", "partition…"],
-  link: ["cut", "heal", "healAll"],
-  message: ["drop", "deliver", "duplicate", "delay"],
-  write: ["write", "client…"],
-  read: ["read"],
-  members: ["addServer", "promote", "demote", "removeServer", "leaveJoint", "members…"],
-  transfer: ["transfer"],
-  snapshot: ["snapshot"],
-  disk: ["disk", "wipe"],
-  clock: ["drift"],
-  options: ["configure", "options…"],
-  rules: ["break", "mend", "rules…"],
-};
+const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog | SettingsTab}…`)[]>> = moveTable;
 
 /** The course explains these options. The others are in Settings, next to their explanations. */
 const taughtOptions = ["preVote", "checkQuorum", "leaderLease"];
