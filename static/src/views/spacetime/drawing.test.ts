@@ -32,6 +32,7 @@ function draw(events: readonly object[], cuts: State["cuts"] = []): Picture {
 const election = [
   { kind: "term", at: 10_000, server: "S2", from: 0, to: 1 },
   { kind: "role", at: 10_000, server: "S2", from: "follower", to: "candidate", term: 1 },
+  { kind: "tally", at: 10_000, server: "S2", votes: ["S2"], voters: 5 },
   { kind: "tally", at: 100_000, server: "S2", votes: ["S2", "S1"], voters: 5 },
   { kind: "tally", at: 200_000, server: "S2", votes: ["S2", "S1", "S3"], voters: 5 },
   { kind: "role", at: 200_000, server: "S2", from: "candidate", to: "leader", term: 1 },

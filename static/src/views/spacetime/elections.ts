@@ -1,7 +1,8 @@
 // Follows elections, so that the timeline can fold those that fail in a row. The first stays drawn. So does the second,
 // unless a third follows, and so does one that wins.
 
-import type { Message, Micros, ServerName } from "../../wire/protocol";
+import type { EventOf, Message, Micros, ServerName } from "../../wire/protocol";
+import type { Mark } from "./chart";
 import type { Folds } from "./folds";
 
 /** A server's attempt, from its timeout on. A tentative one is drawn, but will be folded if another attempt follows. */
@@ -26,18 +27,46 @@ export class Elections {
   readonly #running = new Map<ServerName, Election>();
   /** The election of the request that each link last delivered. A refusal's term doesn't tell which one it answers. */
   readonly #asked = new Map<string, Election | undefined>();
+  /** The timeout of each server that hasn't campaigned since. */
+  readonly #timeouts = new Map<ServerName, Mark>();
   #streak: Streak | undefined;
 
   constructor(folds: Folds) {
     this.#folds = folds;
   }
 
-  /** `term` is the one that the server would run for. A timeout that the visitor forces is always drawn. */
-  timeOut(server: ServerName, at: Micros, term: number, isForced: boolean): void {
-    if (isForced || this.#running.size === 0) {
-      this.#folds.busy(at);
-      this.interrupt();
+  /** A timeout is idle until its server campaigns, which a learner or a removed server doesn't. One that is forced is news. */
+  timeOut(server: ServerName, mark: Mark): void {
+    const isForced = mark.event.reason === "forced";
+    mark.isIdle = !isForced;
+    this.#timeouts.set(server, mark);
+    if (isForced) this.#interruptAt(mark.start);
+  }
+
+  changedRole({ server, to, term, at }: EventOf<"role">): void {
+    if (to !== "candidate" && to !== "preCandidate") {
+      this.ended(server);
+      return;
     }
+    const timeout = this.#timeouts.get(server);
+    this.#timeouts.delete(server);
+    if (timeout) {
+      timeout.isIdle = false;
+      this.#begin(server, at, to === "candidate" ? term : term + 1);
+    }
+    const election = this.#running.get(server);
+    if (election && to === "candidate") election.term = term;
+    if (election?.state === "folded") this.#fail(election);
+  }
+
+  #interruptAt(at: Micros): void {
+    this.#folds.busy(at);
+    this.interrupt();
+  }
+
+  /** `term` is the one that the server runs for. */
+  #begin(server: ServerName, at: Micros, term: number): void {
+    if (this.#running.size === 0) this.#interruptAt(at);
     this.#streak ??= { firstTerm: term, tries: new Map(), tentative: [], isFolded: false };
     const streak = this.#streak;
     const tries = (streak.tries.get(server) ?? 0) + 1;
@@ -52,12 +81,9 @@ export class Elections {
   }
 
   /** Returns the election that a message belongs to. */
-  sent({ type, from, to, term }: Message): Election | undefined {
+  sent({ type, from, to }: Message): Election | undefined {
     if (type === "RequestVoteReply" || type === "PreVoteReply") return this.#asked.get(`${to} ${from}`);
-    const election = type === "RequestVote" || type === "PreVote" ? this.#running.get(from) : undefined;
-    if (election && type === "RequestVote") election.term = term;
-    if (election?.state === "folded") this.#fail(election);
-    return election;
+    return type === "RequestVote" || type === "PreVote" ? this.#running.get(from) : undefined;
   }
 
   asked(from: string, to: string, election: Election | undefined): void {

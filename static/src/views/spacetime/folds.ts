@@ -11,8 +11,8 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** The candidates that lost. `isPreVote` is set if none of them got past its pre-vote. */
-export type Failed = { readonly servers: readonly ServerName[]; readonly isPreVote: boolean };
+/** The servers that campaigned in vain. Those that aren't `candidates` never got past their pre-vote. */
+export type Failed = { readonly servers: readonly ServerName[]; readonly candidates: readonly ServerName[] };
 
 /** A stretch without news. Its band is drawn between two positions. */
 export type Fold = {
@@ -113,10 +113,11 @@ export class Folds {
 
   /** Adds an election to the next band. */
   fail(at: Micros, server: ServerName, isPreVote: boolean): void {
-    const before = this.#failures.at(-1)?.failed ?? { servers: [], isPreVote };
-    const failed = { servers: [...new Set([...before.servers, server])], isPreVote: before.isPreVote && isPreVote };
-    const isNews = failed.servers.length > before.servers.length || failed.isPreVote !== before.isPreVote;
-    if (isNews) this.#failures.push({ at, failed });
+    const before = this.#failures.at(-1)?.failed ?? { servers: [], candidates: [] };
+    const servers = [...new Set([...before.servers, server])];
+    const candidates = isPreVote ? before.candidates : [...new Set([...before.candidates, server])];
+    const isNews = servers.length > before.servers.length || candidates.length > before.candidates.length;
+    if (isNews) this.#failures.push({ at, failed: { servers, candidates } });
   }
 
   /** A folded election has won after all. */
