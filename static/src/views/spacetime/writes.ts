@@ -16,8 +16,7 @@ export function outcomeOf(call: Call): Outcome | undefined {
   const answered = call.outcome === "ok" ? returned : undefined;
   const effect = call.op === "read" ? answered : (call.point ?? answered);
   if (effect) return { ...effect, kind: call.isMismatch ? "noEffect" : "done" };
-  if (call.isCommitted) return undefined;
-  if (call.overwritten) return { ...call.overwritten, kind: "overwritten" };
+  if (call.overwritten && !call.isCommitted) return { ...call.overwritten, kind: "overwritten" };
   return returned && { ...returned, kind: "unknown" };
 }
 
@@ -87,7 +86,7 @@ export class Writes {
   }
 
   /** Returns the writes that a leader commits for the first time. */
-  committed(event: EventOf<"commit" | "chosen">, term: number): readonly Copy[] {
+  committed(event: EventOf<"commit"> | EventOf<"chosen">, term: number): readonly Copy[] {
     if (event.kind === "commit") return this.#commit(this.#between(event.server, 0, event.index), term);
     return this.#commit(this.#copiesIn(event.entries), event.ballot);
   }
@@ -112,7 +111,7 @@ export class Writes {
   }
 
   /** In Multi-Paxos, each slot is replaced by itself. */
-  #replace(event: EventOf<"accept" | "chosen">, term: number): readonly Copy[] {
+  #replace(event: EventOf<"accept"> | EventOf<"chosen">, term: number): readonly Copy[] {
     const { server, index, entries = [] } = event;
     const old = this.#logs.get(server)?.get(index);
     const isReplaced = old !== undefined && old.call !== this.#callOf(entries[0]?.data);
