@@ -47,6 +47,17 @@ test("a lesson begins in Firefox by its form", async () => {
   });
 });
 
+test("a lesson's link turns into its player in Firefox, and a reload stays there", async () => {
+  await opened(`${program.url}/lessons/election?lang=en`, async (page) => {
+    const ready = 'html[data-connection="open"] pg-player[data-spot]:not([data-busy]) .main';
+    await page.waitForSelector(`${ready}:is([data-in-place] *)`);
+    const session = await page.evaluate(() => location.href);
+    await page.reload();
+    await page.waitForSelector(ready);
+    assert.equal(await page.evaluate(() => location.href), session);
+  });
+});
+
 test("an embed in a page of another site starts in Firefox", async () => {
   const embed = `<script src="${program.url}/embed.js"></script><raft-playground servers="3" seed="7" speed="1"></raft-playground>`;
   await coursePage(embed, async (url) =>

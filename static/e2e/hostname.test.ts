@@ -34,7 +34,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "web/ui/error.templ": 2, // a link to a run that ended differently, opened anyhow; retrying a form (without TLS in the Go tests only)
   "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
   "web/ui/progress.templ": 4, // a personal code; continuing a lesson; its certificate; deleting the record
-  "static/src/lesson/preloads.ts": 1, // a link to a lesson
+  "static/src/page/in-place.ts": 1, // a link to a lesson
   "static/src/lesson/saved.ts": 1, // saving progress
   "static/src/lesson/saved-practice.ts": 1, // saving practice
   "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)

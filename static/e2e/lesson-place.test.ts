@@ -1,7 +1,6 @@
 // A learner who leaves a lesson comes back to where they were.
 
 import assert from "node:assert/strict";
-import type { Route } from "playwright-core";
 import { Learner, pressObviousButton } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -53,21 +52,4 @@ test("Learn leads back to the closing exercises until they are over", async ({ p
   await learner.playUntil("summary");
   await comeBack();
   await learner.sees("opening");
-});
-
-test("a lesson's link waits for the scripts that it preloads, and Back skips it", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/privacy`);
-  const link = `${program.url}/lessons/election`;
-  const html = await (await fetch(link)).text();
-  const script = /rel="modulepreload" href="([^"]*player\.js)"/.exec(html)?.[1] ?? assert.fail("nothing is preloaded");
-  const held = new Promise<Route>((resolve) => void page.route(`**${script}`, resolve, { times: 1 }));
-  const created = page.waitForResponse((response) => response.request().method() === "POST");
-  await page.goto(link, { waitUntil: "commit" });
-  await created;
-  await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
-  assert.equal(page.url(), link);
-  await (await held).continue();
-  await new Learner(page).sees("opening");
-  await page.goBack();
-  assert.equal(page.url(), `${program.url}/privacy`);
 });

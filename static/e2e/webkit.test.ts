@@ -6,7 +6,9 @@ import { inWebKit } from "./support/webkit";
 
 const skip = process.platform !== "linux" && "WebKitGTK runs only on Linux";
 
-test("WebKit draws a cluster, shows a new leader after a crash, and runs a learner's code", { skip }, async (t) => {
+test("WebKit draws a cluster, shows a new leader after a crash, opens a lesson, and runs a learner's code", {
+  skip,
+}, async (t) => {
   const program = await Playground.start();
   t.after(() => program.stop());
   const { session } = await program.led();
@@ -23,6 +25,8 @@ test("WebKit draws a cluster, shows a new leader after a crash, and runs a learn
     await find('pg-ring [data-status="crashed"]');
     await find('pg-ring [data-role="leader"][data-status="up"]');
     assert.deepEqual(await driver.executeScript("return errors"), []);
+    await driver.get(`${program.url}/lessons/election`);
+    await find('html[data-connection="open"] [data-in-place] pg-player[data-spot] .main');
     await driver.get(`${program.url}/build`);
     await find("pg-build-run .call");
     await driver.get(`${program.url}/ranges`);

@@ -2,16 +2,15 @@
 // document as one whose script runs.
 
 import { useFont } from "./browser/font";
-import { navigationType, watchLoading } from "./browser/loading";
+import { navigationType } from "./browser/loading";
 import { narrow, showPanels, startingPanels } from "./browser/panels";
-import { restoreRing } from "./browser/ring-place";
 import { wireSiteMenu } from "./browser/site-menu";
 import { recall } from "./browser/storage";
 import { chosenTheme, showTheme } from "./browser/theme";
 import { surviveTranslation } from "./browser/translation";
+import { beforeScripts } from "./page/before-scripts";
 import { arrange } from "./views/arrangement/arrange";
 import { showArrangement, usualSituation } from "./views/arrangement/show";
-import { openEarly } from "./wire/early-socket";
 
 // A page in another one has the theme that it was embedded with.
 const embedded = document.documentElement.dataset["theme"] !== undefined;
@@ -26,12 +25,10 @@ if (!embedded && !inLesson) {
 document.documentElement.dataset["script"] = "";
 // The tour's card is shown before its script arrives: see tour.css and commands/tour/progress.ts.
 document.documentElement.dataset["tourOver"] = /"isOver":(\w+)/.exec(recall("tour") ?? "")?.[1] ?? "";
-restoreRing();
 wireSiteMenu();
 useFont();
 surviveTranslation();
-watchLoading();
-openEarly();
+beforeScripts().followParser();
 // A lesson's page leads straight to its player, unless the visitor asked for the text or came back: see lessons.ts.
 const opensLesson = document.querySelector("meta[name=opens-lesson]") !== null && location.hash === "" && navigationType() !== "back_forward";
 document.documentElement.toggleAttribute("data-opening", opensLesson);

@@ -99,7 +99,7 @@ func textPage(d textPageData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = headed(d.Printer, d.Title+" · "+d.Printer.T("ui.title"), d.description(), "", d.Unfolding, d.head()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = styled(d.Printer, d.sheet(), d.Title+" · "+d.Printer.T("ui.title"), d.description(), "", d.Unfolding, d.head()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -183,8 +183,9 @@ func (h *Handlers) Start(w http.ResponseWriter, r *http.Request) error {
 	if err := h.Course.ResolveStep(r, &request); err != nil {
 		return err
 	}
-	if h.Course.RedirectToTrace(w, r, request) {
-		return nil
+	if chosen := h.Course.Lesson(request.Lesson); chosen != nil && chosen.Trace != nil {
+		path := course.TracePath(chosen, request.Step, "", request.Learner)
+		return h.Site.RedirectOrShow(w, r, path, func() error { return h.showTrace(w, r, chosen) })
 	}
 	return h.Starter.Start(w, r, request)
 }
@@ -195,6 +196,10 @@ func (h *Handlers) Trace(w http.ResponseWriter, r *http.Request) error {
 	if l == nil || l.Trace == nil {
 		return httpx.ErrNotFound
 	}
+	return h.showTrace(w, r, l)
+}
+
+func (h *Handlers) showTrace(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) error {
 	p := course.Printer(r, l)
 	text, err := h.Course.Playable(l, p)
 	if err != nil {

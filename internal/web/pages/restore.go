@@ -40,7 +40,7 @@ func (h *Handlers) Resume(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if l != nil {
-		return sessions.Redirect(h.Site, w, r, s)
+		return h.Starter.Open(w, r, s)
 	}
 	// A resumed session starts out paused. A tab that joins a restored run must leave its clock alone.
 	if r.PostFormValue("scenario") == "" {

@@ -1,8 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { postAfterPreloads } from "./preloads";
-
 test("a lesson's link waits for a slow reply, and leaves a refusal to the server's page at once", async (t) => {
   const submit = t.mock.fn();
   const document = {
@@ -18,7 +16,8 @@ test("a lesson's link waits for a slow reply, and leaves a refusal to the server
     signals.push(signal);
     return new Response('{"code":"busy"}', { status: 503, headers: { "Retry-After": "2" } });
   });
-  await postAfterPreloads("/lessons/election");
+  const { postInPlace } = await import("./in-place"); // it reads the document as it loads
+  await postInPlace("/lessons/election");
   assert.deepEqual(signals, [undefined], "one request, which nothing cancels");
   assert.equal(submit.mock.callCount(), 1);
 });
