@@ -181,7 +181,7 @@ test("the Logs panel has every server in view under a partition, also on a phone
     const { page } = await visit(session.url, { viewport: { width, height } });
     await page.locator("[data-table]").waitFor();
     if (width < 1024) await page.locator(".tray").click();
-    await page.locator("[data-opens=logs]").click();
+    await page.locator(width < 1024 ? "[data-opens=logs]" : "[data-inspects]").click();
     await page.waitForFunction(() => {
       const names = [...document.querySelectorAll(".logs .server-chip")];
       const isInView = (one: Element): boolean => {
@@ -231,7 +231,7 @@ test("with large text, long answers all fit, and a panel's controls don't overla
   const { page } = teacher;
   await teacher.button("ui.class.large").click();
   await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--card-zoom"));
-  await page.locator("[data-opens=events]").click();
+  await teacher.open("events");
   await page.locator("pg-events select").waitFor();
   assert.deepEqual(await illegibleText(page, "pg-events .choose"), []);
   await page.locator("[data-closes=events]").click();

@@ -181,7 +181,7 @@ test("a cluster that is shown no more leaves no past behind", async ({ program, 
   const step = async (id: string): Promise<void> => page.locator(`pg-player[data-step="${id}"]`).waitFor();
   await step("crash");
   await does({ do: "card", card: "exploring/0/0" });
-  const crash = page.locator("pg-track .marks .fault");
+  const crash = page.locator("pg-summary .broken");
   await does({ do: "crash", server: "S1" });
   await does({ do: "jump", to: "commit" });
   await crash.waitFor({ state: "attached" });
@@ -195,7 +195,7 @@ test("a cluster that is shown no more leaves no past behind", async ({ program, 
   await does({ do: "card", card: "exploring/0/0" });
   await page.locator("html:not([data-looking])").waitFor();
   await crash.waitFor({ state: "detached" });
-  await moment.fill("500000");
+  await moment.fill(String(Math.min(500_000, Number(await moment.getAttribute("max")))));
   await ann.frame();
   assert.equal(await ann.server("S1", '[data-status="crashed"]').count(), 0, "nor any moment of it");
 });

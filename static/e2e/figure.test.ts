@@ -7,7 +7,6 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-const tab = (v: Visit, lang: "en" | "zh" = "en"): Locator => v.page.getByRole("button", { name: words("ui.panel.rules", {}, lang), exact: true });
 const rules = (v: Visit): Locator => v.page.locator("pg-figure li");
 const lit = (v: Visit): Locator => v.page.locator('pg-figure [aria-current="true"]');
 const sentence = async (v: Visit): Promise<string> => ((await v.page.locator("pg-narration .sentence").textContent()) ?? "").replace(/\s+/g, "");
@@ -34,7 +33,8 @@ for (const [how, press, width] of [
   test(`the rule that fired is lit, with its numbers, also where one looks back, by ${how}`, async ({ still }) => {
     const v = await still({ viewport: { width, height: 800 }, reducedMotion: "reduce" });
     assert.equal(await rules(v).count(), 0, "nothing is fetched before it is asked for");
-    await press(tab(v));
+    await press(v.inspect);
+    await press(v.page.getByRole("tab", { name: words("ui.panel.rules") }));
     await rules(v).first().waitFor();
     assert.ok((await rules(v).count()) > 60);
     const { server } = await v.elect();
@@ -56,7 +56,7 @@ for (const [how, press, width] of [
 
     await v.act({ do: "break", rule: "startElection" });
     await lit(v).and(v.page.locator('[data-broken="true"]')).filter({ hasText: words("ui.rules.broken") }).waitFor();
-    await press(tab(v));
+    await press(v.inspect);
     await rules(v).first().waitFor({ state: "hidden" });
   });
 }

@@ -73,7 +73,7 @@ async function arrowsAre(v: Visit, wanted: "drawn" | "left out"): Promise<void> 
   }, wanted === "drawn");
 }
 
-test("the timeline has its usual zoom after a panel narrows it, and when it follows again", async ({ still }) => {
+test("the timeline opens on the whole run, and keeps its usual zoom after a panel narrows it", async ({ still }) => {
   const v = await still({ viewport: { width: 1366, height: 650 } });
   for (const at of [400_000, 600_000, 800_000, 1_000_000]) {
     await v.act({ do: "seek", at });
@@ -82,6 +82,8 @@ test("the timeline has its usual zoom after a panel narrows it, and when it foll
   await v.act({ do: "seek", at: 1_100_000 });
   await there(v, 1_100_000);
   await v.open("timeline");
+  await arrowsAre(v, "left out");
+  await v.button("ui.spacetime.follow").click();
   await arrowsAre(v, "drawn");
   await playhead(v).press("ArrowLeft");
   await then(v);
@@ -390,7 +392,7 @@ test("a run that began with full disks has its past too, and a page opened later
   const disk = { currentTerm: 3, log: [{ term: 3, type: "noop" }] };
   const actions = [{ at: 5_000, do: "crash", server: "S3" }];
   const { session } = await program.create({ scenario: { version: 1, servers: 3, start: { servers: [disk, disk, disk] }, actions, until: 6_000 } });
-  const v = await visit(`${session.url}?panels=timeline`);
+  const v = await visit(`${session.url}?panels=timeline,events`);
   await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
   await v.page.locator("pg-narration .sentence", { hasText: "S3 crashes." }).waitFor();
   await playhead(v).focus();

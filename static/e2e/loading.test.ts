@@ -73,7 +73,7 @@ test("controls are unavailable until the script has run, and a script that keeps
   assert.deepEqual(await page.locator("button:visible:not([inert])").allTextContents(), [words("ui.reload")]);
   await page.unroute("**/app.js");
   await page.getByRole("button", { name: words("ui.reload") }).click();
-  await page.locator("[data-opens=logs]").click();
+  await page.locator("[data-inspects]").click();
   await page.locator(".panel[data-name=logs]").waitFor();
 });
 

@@ -234,8 +234,7 @@ test("the side-by-side page follows a look into the past, and says when only one
   assert.match(await v.page.locator("[data-step=crash]").innerText(), /^Crash S\d$/);
   await session.act({ do: "configure", preVote: true });
   await v.page.getByText(words("ui.stage.oneSide", { name: "Raft", what: words("deed.configure") })).waitFor();
-  // The slider reaches back to the start once the run's past has loaded.
-  await v.page.locator('pg-track input[min="0"]').press("Home");
+  await v.page.locator("pg-track input").press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
 });

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
-import { Session } from "./support/playground";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -61,11 +60,11 @@ for (const [width, height, lang] of [
       .waitFor();
     await v.page.locator('pg-tour a[href$="/lessons#new"]:focus').waitFor();
     if (width === 1280) {
-      // The timeline opens on the whole tour, and follows again once something new happens.
+      // The timeline opens on the whole tour, and follows again once the visitor acts.
       await v.open("timeline");
       const follow = { name: words("ui.spacetime.follow") };
       await v.page.getByRole("button", { ...follow, pressed: false }).waitFor();
-      await new Session(v.page.url().replace(/\?.*/, "")).act({ do: "write", key: "x", value: "5" });
+      await v.page.getByRole("button", { name: "Write x" }).click();
       await v.page.getByRole("button", { ...follow, pressed: true }).waitFor();
     }
     await v.page.reload();

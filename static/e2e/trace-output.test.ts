@@ -39,10 +39,11 @@ function twoElections(): Lab {
 }
 
 test("each server's lines are in its own column, and follow the timeline both ways", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
+  const v = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
+  const { page } = v;
   await open(page, twoElections());
   await page.getByRole("button", { name: words("ui.trace.output") }).click();
-  await page.locator('[data-opens="state"]').click();
+  await v.open("state");
   await current(page, "thinks so too").waitFor();
   const columnOf = async (text: string): Promise<readonly string[]> =>
     cell(page, text).evaluate((td) => {

@@ -169,10 +169,10 @@ test("a branch starts where the page looks, is named by what is done first, and 
   assert.deepEqual(asked.filter((url) => !url.endsWith("/scenario")), [], "only the list of actions had to be fetched");
 });
 
-test("the time bar marks an action, undoes it by name, and leads back to the original run", async ({ still }) => {
+test("the time bar undoes an action by name, and leads back to the original run", async ({ still }) => {
   const v = await still();
   await v.press("a"); // no event says that the timers were aligned
-  await v.page.locator("pg-track .marks .fault").waitFor();
+  await v.page.locator("[data-testid=undo]:not([aria-disabled])").waitFor();
   await v.press("2", "k");
   await v.button("ui.undo.crash").click();
   await v.page.getByText("Undone: S2 crashed.").waitFor();

@@ -37,6 +37,11 @@ export class Store {
     return this.#past;
   }
 
+  /** Names the run, with all of its branches. */
+  get run(): string {
+    return this.#run;
+  }
+
   /** The state at the shown time. */
   get state(): State {
     return this.#state;
