@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplayground/raft"
+	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
@@ -15,6 +16,7 @@ import (
 type overwrite struct {
 	entry   *raft.Entry
 	servers []raft.NodeID
+	isSpare bool // another copy of its request is committed
 }
 
 // index is 0 if nothing was overwritten.
@@ -74,6 +76,29 @@ func isSameEntry(a, b *raft.Entry, algorithm sim.Algorithm) bool {
 	return a.Kind == b.Kind && bytes.Equal(a.Data, b.Data)
 }
 
+// isSpare reports whether another entry with the same request is committed, as after a retry.
+func isSpare(e *raft.Entry, state *sim.State) bool {
+	command, err := kv.Decode(e.Data)
+	if err != nil || e.Kind != raft.Normal {
+		return false
+	}
+	for i := range state.Servers {
+		s := &state.Servers[i]
+		for _, other := range s.Log {
+			isCommitted := other.Index <= s.CommitIndex || slices.Contains(s.Chosen, other.Index)
+			isOther := other.Index != e.Index || !isSameEntry(e, &other, state.Algorithm)
+			if isCommitted && isOther && bytes.Equal(other.Data, e.Data) {
+				return true
+			}
+		}
+	}
+	// A snapshot or a restart may have hidden the commit.
+	return slices.ContainsFunc(state.Operations, func(op sim.Operation) bool {
+		isOwn := op.Client == sim.Client(kv.ClientOf(command.Session)) && op.Serial == command.Serial
+		return isOwn && op.Index != 0 && op.Index != e.Index
+	})
+}
+
 // markOverwrite reports whether there is an overwritten entry to mark. It takes the line of the counts.
 func (t *table) markOverwrite() bool {
 	if t.view.Earlier == nil || t.view.NoCounts || t.view.NoEntries {
@@ -85,7 +110,11 @@ func (t *table) markOverwrite() bool {
 		return false
 	}
 	key, names := "ui.log.overwritten", make([]string, len(o.servers))
-	if len(names) > 2 {
+	o.isSpare = isSpare(o.entry, t.state)
+	switch {
+	case o.isSpare:
+		key = "ui.log.overwrittenRetried"
+	case len(names) > 2:
 		key = "ui.log.overwrittenOnMany"
 	}
 	for i, id := range o.servers {
@@ -102,6 +131,14 @@ func (t *table) markOverwrite() bool {
 // frameOverwrite frames a cell if its server had the overwritten entry there.
 func (t *table) frameOverwrite(s *sim.ServerState, c column, cell box) {
 	if o := t.overwrite; o.index() == c.index && !c.hides && slices.Contains(o.servers, s.Server) {
-		t.outline(around(center(cell), cell.Width+2, cell.Height-t.size(2, 0)), 7, "", t.danger, 2, "")
+		t.outline(around(center(cell), cell.Width+2, cell.Height-t.size(2, 0)), 7, "", t.alarmColor(), 2, "")
 	}
+}
+
+// alarmColor is red, unless the overwrite lost nothing.
+func (t *table) alarmColor() string {
+	if t.overwrite.isSpare {
+		return t.accent
+	}
+	return t.danger
 }

@@ -151,7 +151,7 @@ func (t *table) draw(left, top float64) {
 		}
 		x += c.width
 	}
-	t.snug(point{left + t.width/2, bottom + t.lineHeight()/2}, t.size(13, 12), t.danger, true, clip(t.alarm, t.size(13, 12), t.width-2, boldWidth))
+	t.snug(point{left + t.width/2, bottom + t.lineHeight()/2}, t.size(13, 12), t.alarmColor(), true, clip(t.alarm, t.size(13, 12), t.width-2, boldWidth))
 	if key := clip(t.key, 12, 60, boldWidth); key != "" {
 		lines := []string{key}
 		if t.large {

@@ -2,6 +2,7 @@
 
 import type { Entry, Micros, ServerName, State } from "../wire/protocol";
 import { entryAt } from "./entries";
+import { isChosen } from "./logs";
 import type { Past, Recorded } from "./past";
 
 /** How long an event stays in a picture that has no card to discuss it, in simulated time. */
@@ -42,6 +43,20 @@ export function overwrittenSince(past: Past, seq: number, state: State, since: M
   if (entry === undefined) return undefined;
   const copies = lost.filter((one) => one.entry.index === entry.index && isSame(entry, one.entry, state));
   return { kind: "overwritten", entry, servers: [...new Set(copies.map(({ server }) => server))].sort() };
+}
+
+/** Whether another entry with the same request is committed, as after a retry. Losing this one then loses nothing. */
+export function isSpare(entry: Entry, state: State): boolean {
+  const { client, serial } = entry.data ?? {};
+  if (client === undefined) return false;
+  const isTwin = (other: Entry): boolean =>
+    other.data?.client === client &&
+    other.data.serial === serial &&
+    (other.index !== entry.index || !isSame(entry, other, state));
+  if (state.servers.some((one) => one.log.some((other) => isTwin(other) && isChosen(one, other.index)))) return true;
+  // A snapshot or a restart may have hidden the commit.
+  const { index = entry.index } = state.operations.find((one) => one.client === client && one.serial === serial) ?? {};
+  return index !== entry.index;
 }
 
 function removedBy(event: Extract<Recorded, { kind: "truncate" | "accept" | "chosen" }>, past: Past): readonly Entry[] {

@@ -163,6 +163,20 @@ test("an overwritten entry is named while the card discusses it, and briefly whe
   assert.deepEqual([at(140_000, { hasStory: false }), at(140_001, { hasStory: false })], [named, plain]);
 });
 
+test("an overwritten write isn't called lost if its retry is committed", () => {
+  const write = (index: number, term: number): Entry => {
+    return { index, term, type: "write", data: { client: "C1", serial: 1, key: "x", value: "2" } };
+  };
+  const newer = [{ index: 1, term: 2, type: "noop" }, write(2, 2)];
+  const caption = (commitIndex: number): string | undefined => {
+    const past = new Past(cluster({ log: [write(1, 1)] }, { log: newer, commitIndex }), 0);
+    past.extend([{ seq: 1, at: 100_000, kind: "truncate", server: "S1", fromIndex: 1 }]);
+    return table(modelOf(past.stateAfter(1), { past, seq: 1, shown: 100_000, hasStory: false })).at(-1);
+  };
+  assert.equal(caption(1), "x=2 was overwritten on S1");
+  assert.equal(caption(2), "Retried x=2 is committed; extra copy removed");
+});
+
 test("a server sees only its own row, and what the others have confirmed", () => {
   const peers = { S2: { nextIndex: 2, matchIndex: 1, state: "" }, S3: { nextIndex: 2, matchIndex: 0, state: "" } };
   const now = cluster({ role: "leader", log: log("11"), peers }, { log: log("1222") }, { log: log("1222") });
