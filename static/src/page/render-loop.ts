@@ -3,7 +3,7 @@
 
 import type { Model } from "../views/model";
 import { View } from "../views/view";
-import { Turns } from "./redraw-turns";
+import { Readers } from "./readers";
 
 export type Picture = {
   /** Whether anybody can see the page. */
@@ -21,7 +21,7 @@ const pictures = ["pg-ring", "pg-stored", "pg-logs", "pg-setup"];
 
 export class RenderLoop {
   readonly #picture: Picture;
-  readonly #turns = new Turns<View>();
+  readonly #readers = new Readers<View>();
   #views: readonly View[] = [];
   /** View.created when the views were last looked up. */
   #gatheredAt = 0;
@@ -65,10 +65,10 @@ export class RenderLoop {
     if (this.#gatheredAt !== View.created) [this.#views, this.#gatheredAt] = [viewsOfPage(), View.created];
     const model = this.#picture.model(wall);
     const pictured = this.#picture.pictured?.(model) ?? model;
-    const reader = moving ? this.#turns.next(this.#views.filter(({ isRead }) => isRead), wall) : undefined;
+    const due = moving ? this.#readers.due(this.#views.filter(({ isRead }) => isRead), model, wall) : [];
     for (const view of this.#views) {
       const own = pictures.includes(view.localName) ? pictured : model;
-      if (!moving || !view.isRead || view === reader) view.draw(own);
+      if (!moving || !view.isRead || due.includes(view)) view.draw(own);
       else view.glide(own);
     }
     if (this.#gatheredAt !== View.created) this.#draw(wall, false);

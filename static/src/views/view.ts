@@ -24,6 +24,9 @@ export abstract class View extends HTMLElement {
   /** Whether this is read, not watched: while things move it draws now and then, not in every frame. */
   readonly isRead: boolean = false;
 
+  /** Whether it is read together with the ring, and so can't wait for the turns of the others. */
+  readonly keepsUp: boolean = false;
+
   /** Whether it paints on a canvas: that comes before what changes the document. */
   readonly isPainted: boolean = false;
 
@@ -38,13 +41,17 @@ export abstract class View extends HTMLElement {
   /** draw shows a model, if what this view shows of it differs from what stands there, and this is shown at all. */
   draw(model: Model): void {
     this.#model = model;
-    if (this.hidden || (this.panel !== undefined && !model.panels.includes(this.panel))) return;
+    if (!this.isOnPage(model)) return;
     const inputs = this.inputs(model);
     if (this.#drawn !== undefined && same(inputs, this.#drawn)) return;
     if (this.#drawn === undefined) this.replaceChildren(); // what the server wrote for the first moment
     this.#drawn = inputs;
     render(this.view(model), this);
     this.drawn(model);
+  }
+
+  isOnPage({ panels }: Pick<Model, "panels">): boolean {
+    return !this.hidden && (this.panel === undefined || panels.includes(this.panel));
   }
 
   /** glide is called in place of draw for what is read, in frames in which it is not its turn: for what moves with time. */
