@@ -155,6 +155,20 @@ test("a leader's full name follows its first commit if only an abbreviation fits
   assert.match(name?.text ?? "", /^leader, term\s1$/);
 });
 
+test("a band keeps its name when a setting changes right after it begins", () => {
+  const { network, options, electionTimeout } = baseOf("election.ndjson");
+  const cuts = ["S2", "S3", "S4", "S5"].flatMap((other) => [["S1", other], [other, "S1"]]);
+  const texts = (at: number): readonly string[] => {
+    const made = draw([
+      { kind: "network", reason: "partition", at: 10_000, ...network, cuts },
+      { kind: "options", at, ...options, electionTimeout, heartbeat: 40_000 },
+    ]);
+    return captionsOf(made, writer, Infinity).map(({ text }) => text.replace(/\s/g, " "));
+  };
+  assert.deepEqual(texts(30_000), ["partition: S1 | S2 S3 S4 S5"]);
+  assert.deepEqual(texts(100_000), ["partition", "Heartbeat: 40 ms"]);
+});
+
 test("a violation's ring doesn't cover a leader's name", () => {
   const made = draw(election);
   const ring = { x: gutter + 200, y: made.lanes[1]?.y ?? 0, label: "1" };
