@@ -135,6 +135,7 @@ test("competing candidates have their counts on the lanes", () => {
       message: { id: seq, type: "RequestVote", from: server, to: "S2", term: 1 },
       arrives: 16_000,
     });
+    add({ kind: "tally", at: 1000, server, peer: server, granted: true, votes: [server], voters: 5 });
     if (voter) add({ kind: "tally", at: 1000, server, peer: voter, granted: true, votes: [server, voter], voters: 5 });
   }
   const made = picture(
