@@ -40,7 +40,7 @@ test("an action on the ring plays after a link, Undo, a rewind and a return, but
   const arrivals = {
     S2: async () => {},
     S3: () => v.page.getByTestId("undo").click(),
-    S4: () => v.page.locator("pg-summary:defined").click({ position: { x: 30, y: 8 } }),
+    S4: () => v.page.locator("pg-track:has(pg-summary:defined)").click({ position: { x: 30, y: 8 } }),
     // A suspended cluster comes back paused.
     S5: () => v.act({ do: "pause" }).then(() => v.page.reload()),
   };

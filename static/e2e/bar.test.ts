@@ -37,14 +37,22 @@ test("the bar tells the whole tour, and a click on the partition goes back to it
   }
   await page.locator("pg-summary .overwritten").waitFor();
   assert.deepEqual(await openPanels(v), []);
-  assert.deepEqual(await row(v, ".leads"), ["S1 leads", "S2 leads", "S4 leads"]);
-  assert.deepEqual(await row(v, ".broken"), ["S1 crashed", "S2, S3 cut off"]);
+  const events = await (await fetch(`${v.control}/events`)).text();
+  const lines = events.trim().split("\n");
+  const wins = lines.map((line) => JSON.parse(line)).filter(({ kind, to }) => kind === "role" && to === "leader");
+  const [first, second, third] = wins.map(({ server }) => server);
+  const leaders = (await row(v, ".leads")).map((name) => name.replace(" leads", ""));
+  assert.deepEqual(leaders, [first, second, third]);
+  const [crash, split = ""] = await row(v, ".broken");
+  assert.equal(crash, `${first} crashed`);
+  assert.match(split, /^S\d, S\d cut off$/);
+  assert.ok(split.includes(second));
   assert.deepEqual(await row(v, ".done, .overwritten"), ["x=1 ✓", "x=2 ✓", "x=4 ✓", "x=3 overwritten"]);
 
   const partition = await page.locator("pg-summary .broken", { hasText: "cut off" }).boundingBox();
   assert.ok(partition);
   await page.mouse.move(partition.x + partition.width / 2, partition.y + partition.height / 2);
-  await page.locator("pg-summary .tip", { hasText: "S2, S3 cut off" }).waitFor();
+  await page.locator("pg-summary .tip", { hasText: split }).waitFor();
   await page.mouse.down();
   await page.mouse.up();
   await v.stream.until("the seek", () => v.stream.sent.find((command) => command.do === "seek"));
@@ -81,7 +89,7 @@ test("a run too long for the page keeps its whole bar, and both ends stay reacha
   await page.locator("pg-summary .unseen").waitFor();
   const crash = page.locator("pg-summary .broken", { hasText: "S3 crashed" });
   await crash.waitFor();
-  await page.locator("pg-summary").click({ position: { x: 0, y: 20 } });
+  await page.locator("pg-track").click({ position: { x: 0, y: 20 } });
   await v.server("S3", '[data-status="up"]').waitFor();
   assert.ok((await v.now()) < 10_000_000);
   const box = await crash.boundingBox();
