@@ -47,7 +47,8 @@ type member struct {
 	Count    uint64 `json:"count"` // of its renewals
 	Version  int    `json:"version,omitempty"`
 	revision uint64
-	silent   int // own renewals since its last one
+	silent   int  // own renewals since its last one
+	renews   bool // it has renewed since this replica joined, unlike one that was dead by then
 }
 
 func (m *member) lives() bool { return m != nil && m.silent < silences }
@@ -158,6 +159,7 @@ func (d *Directory) seeLease(id string, e Entry) {
 	was := *m
 	_ = json.Unmarshal(e.Value, m) // a later version may write something else: then it lives, and that is all
 	m.revision, m.silent = e.Revision, 0
+	m.renews = was.revision != 0
 	if !was.lives() || was.revision == 0 || was.Leaving != m.Leaving {
 		d.change()
 	}
@@ -173,10 +175,13 @@ func (d *Directory) seeLease(id string, e Entry) {
 			continue
 		}
 		m.silent++
-		if m.silent == silences {
-			d.log.Warn("a replica stopped renewing its lease; its clusters and classes will fail over", "replica", other)
-			d.change()
+		if m.silent != silences {
+			continue
 		}
+		if m.renews {
+			d.log.Warn("a replica stopped renewing its lease; its clusters and classes will fail over", "replica", other)
+		}
+		d.change()
 	}
 }
 

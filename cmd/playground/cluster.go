@@ -63,10 +63,13 @@ var errDataAndCluster = errors.New("-cluster stores data in NATS JetStream and -
 	"leave one of them out (or its variable, PLAYGROUND_CLUSTER or PLAYGROUND_DATA)\n" +
 	"To keep the directory's assignments, grades and other data, first copy them with `playground data import -data DIR -cluster URLS`")
 
-// joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. leave is
-// called after the server has stopped.
+const dataLossCure = "restore the last backup with `playground data restore -cluster URLS FILE`, " +
+	"and start this replica again unless a supervisor does"
+
+// joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. If NATS later
+// loses its data, it calls stop with a jetstream.ErrDataLost. leave is called after the server has stopped.
 func joinCluster(
-	ctx context.Context, c *config, listener net.Listener, manager *session.Manager, log *slog.Logger,
+	ctx context.Context, stop context.CancelCauseFunc, c *config, listener net.Listener, manager *session.Manager, log *slog.Logger,
 ) (measured *journal.Measured, leave func(), err error) {
 	log.Info("answering 503 until NATS is ready", "address", listener.Addr().String())
 	if listener, ok := listener.(*net.TCPListener); ok {
@@ -101,6 +104,12 @@ func joinCluster(
 		return nil, nil, fmt.Errorf("-cluster: %w", err)
 	}
 	c.web.Replicas = &web.Replicas{Directory: replica.Directory, Tunnel: replica.Tunnel, Group: stream.Group, Connected: replica.Connected}
+	go func() {
+		if err := replica.WaitForLoss(ctx); err != nil {
+			log.Error("exiting, because this replica must start over", "error", err, "cure", dataLossCure)
+			stop(err)
+		}
+	}()
 	return measured, func() {
 		closeWithTimeout(func() { _ = stream.Close() })
 		replica.Close()

@@ -27,6 +27,7 @@ import (
 	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/ops"
+	"raftplayground/replicas/jetstream"
 	"raftplayground/session"
 	"raftplayground/session/journal"
 	"raftplayground/web"
@@ -52,6 +53,8 @@ func serveAs(ctx context.Context, doubleClicked bool, args []string, env environ
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop)
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
 
 	if doubleClicked { // the addresses must stay on the screen
 		c.logLevel = max(c.logLevel, slog.LevelWarn)
@@ -106,7 +109,7 @@ func serveAs(ctx context.Context, doubleClicked bool, args []string, env environ
 		go logDamage(checking, c.data, log)
 	}
 	if c.cluster != "" {
-		joined, leave, err := joinCluster(ctx, &c, listener, manager, log)
+		joined, leave, err := joinCluster(ctx, fail, &c, listener, manager, log)
 		if ctx.Err() != nil { // told to stop while it waited
 			return exitOK
 		}
@@ -146,6 +149,9 @@ func serveAs(ctx context.Context, doubleClicked bool, args []string, env environ
 	}
 	if err := server.Serve(ctx, listener); err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
+		return exitFailed
+	}
+	if errors.Is(context.Cause(ctx), jetstream.ErrDataLost) {
 		return exitFailed
 	}
 	return exitOK

@@ -23,6 +23,7 @@ type Replica struct {
 	Tunnel    *tunnel.Tunnel
 	JetStream jetstream.JetStream // for what else is stored there
 	conn      *natsconn.Conn
+	store     *store
 }
 
 const (
@@ -84,10 +85,11 @@ func (r *Replica) open(ctx context.Context, o replicas.Options) (*replicas.Direc
 	}
 	opening, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
-	names, err := Open(opening, r.JetStream)
+	names, err := openStore(opening, r.JetStream)
 	if err != nil {
 		return nil, err
 	}
+	r.store = names
 	return replicas.Join(ctx, names, o)
 }
 

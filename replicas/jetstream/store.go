@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -25,6 +26,10 @@ const markers = time.Minute
 type store struct {
 	js     jetstream.JetStream
 	bucket jetstream.KeyValue
+	// written is the revision of a write that NATS has acknowledged. Every write that starts later must get a higher one.
+	written atomic.Uint64
+	// wentBack records that one didn't, as happens when another replica has recreated a lost bucket.
+	wentBack atomic.Bool
 }
 
 // A bucket is a stream with a subject for each key.
@@ -32,6 +37,14 @@ const stream, subjects = "KV_" + Bucket, "$KV." + Bucket + "."
 
 // Open opens or creates the bucket.
 func Open(ctx context.Context, js jetstream.JetStream) (replicas.Store, error) {
+	s, err := openStore(ctx, js)
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func openStore(ctx context.Context, js jetstream.JetStream) (*store, error) {
 	bucket, err := js.KeyValue(ctx, Bucket)
 	if errors.Is(err, jetstream.ErrBucketNotFound) {
 		bucket, err = natsconn.Create(func(copies int) (jetstream.KeyValue, error) {
@@ -43,7 +56,7 @@ func Open(ctx context.Context, js jetstream.JetStream) (replicas.Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("bucket %s: %w", Bucket, err)
 	}
-	return &store{js, bucket}, nil
+	return &store{js: js, bucket: bucket}, nil
 }
 
 // Get implements replicas.Store.
@@ -63,12 +76,21 @@ func (s *store) Get(ctx context.Context, key string) (replicas.Entry, error) {
 
 // Put implements replicas.Store.
 func (s *store) Put(ctx context.Context, key string, value []byte, revision uint64) (uint64, error) {
+	earlier := s.written.Load()
+	var err error
 	if revision == 0 {
-		revision, err := s.bucket.Create(ctx, key, value)
-		return revision, mismatch(err)
+		revision, err = s.bucket.Create(ctx, key, value)
+	} else {
+		revision, err = s.bucket.Update(ctx, key, value, revision)
 	}
-	revision, err := s.bucket.Update(ctx, key, value, revision)
-	return revision, mismatch(err)
+	if err != nil {
+		return 0, mismatch(err)
+	}
+	if revision <= earlier {
+		s.wentBack.Store(true)
+	}
+	s.written.Store(revision)
+	return revision, nil
 }
 
 // Delete implements replicas.Store.

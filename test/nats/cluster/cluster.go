@@ -5,6 +5,7 @@ package cluster
 import (
 	"fmt"
 	"net/url"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -136,6 +137,21 @@ func (c *Cluster) Kill(i int) {
 func (c *Cluster) Restart(servers ...int) {
 	c.t.Helper()
 	for _, i := range servers {
+		c.start(i)
+	}
+	c.ready()
+}
+
+// Wipe restarts all servers with empty directories, and waits until JetStream is ready.
+func (c *Cluster) Wipe() {
+	c.t.Helper()
+	for i := range Size {
+		c.Kill(i)
+	}
+	for i := range Size {
+		if err := os.RemoveAll(c.options[i].StoreDir); err != nil {
+			c.t.Fatal(err)
+		}
 		c.start(i)
 	}
 	c.ready()
