@@ -12,7 +12,6 @@ x-replica: &replica
   restart: unless-stopped
   stop_grace_period: 15s # shutdown takes at most 10 seconds
   environment:
-    PLAYGROUND_BASE_PATH: /raft/
     PLAYGROUND_CLUSTER: nats://nats1:4222,nats://nats2:4222,nats://nats3:4222
     # The proxy runs on the host, so its requests come from the gateway of the network defined below.
     PLAYGROUND_TRUSTED_PROXIES: 172.30.81.1

@@ -12,7 +12,6 @@ services:
     stop_grace_period: 15s # shutdown takes at most 10 seconds
     ports: ["127.0.0.1:8080:8080"]
     environment:
-      PLAYGROUND_BASE_PATH: /raft/
       PLAYGROUND_DATA: /data
       # The proxy runs on the host, so its requests come from the gateway of the network defined below.
       PLAYGROUND_TRUSTED_PROXIES: 172.30.80.1

@@ -1,4 +1,4 @@
-# Three replicas of the playground on Kubernetes at https://example.edu/raft/, and three NATS servers that store their data: see docs/operating/scaling.md.
+# Three replicas of the playground on Kubernetes at https://raft.example.edu, and three NATS servers that store their data: see docs/operating/scaling.md.
 # Fill in your image, your host name and your ingress controller's network. Use this file instead of kubernetes.yaml, not in addition to it.
 #
 #   kubectl apply --filename deploy/kubernetes-cluster.yaml
@@ -39,7 +39,6 @@ spec:
           image: registry.example.edu/raft-playground:latest
           ports: [{ name: http, containerPort: 8080 }]
           env:
-            - { name: PLAYGROUND_BASE_PATH, value: /raft/ }
             - name: PLAYGROUND_CLUSTER
               value: nats://nats-0.nats:4222,nats://nats-1.nats:4222,nats://nats-2.nats:4222
             - { name: PLAYGROUND_DRAIN_DELAY, value: 5s } # time for the Service to stop routing requests to this pod
@@ -74,21 +73,21 @@ spec:
 # This uses the cluster's default ingress class. Configure that controller to
 #   - log neither paths nor referrers, in access logs or error logs: the URL of a cluster, a class or a teacher's page grants access to it;
 #   - allow WebSockets that are idle for 30 seconds, and request bodies of 4 MB.
-# With the Gateway API, replace the Ingress with an HTTPRoute from /raft/ to the Service above.
+# With the Gateway API, replace the Ingress with an HTTPRoute to the Service above.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: playground
 spec:
   rules:
-    - host: example.edu
+    - host: raft.example.edu
       http:
         paths:
-          - path: /raft/
+          - path: /
             pathType: Prefix
             backend:
               service: { name: playground, port: { name: http } }
-  tls: [{ hosts: [example.edu], secretName: example-edu }]
+  tls: [{ hosts: [raft.example.edu], secretName: raft-example-edu }]
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -1,4 +1,4 @@
-# The playground on Kubernetes at https://example.edu/raft/. Fill in your image, your host name and your ingress controller's network, and read
+# The playground on Kubernetes at https://raft.example.edu. Fill in your image, your host name and your ingress controller's network, and read
 # the note on the Ingress below. For several replicas, use kubernetes-cluster.yaml instead of this file.
 #
 #   kubectl apply --filename deploy/kubernetes.yaml
@@ -33,7 +33,6 @@ spec:
           image: registry.example.edu/raft-playground:latest
           ports: [{ name: http, containerPort: 8080 }]
           env:
-            - { name: PLAYGROUND_BASE_PATH, value: /raft/ }
             - { name: PLAYGROUND_DATA, value: /data }
             - { name: PLAYGROUND_TRUSTED_PROXIES, value: 10.0.0.0/8 } # the ingress controller's network; must not include visitors
           volumeMounts: [{ name: data, mountPath: /data }]
@@ -79,18 +78,18 @@ spec:
 # This uses the cluster's default ingress class. Configure that controller to
 #   - log neither paths nor referrers, in access logs or error logs: the URL of a cluster, a class or a teacher's page grants access to it;
 #   - allow WebSockets that are idle for 30 seconds, and request bodies of 4 MB.
-# With the Gateway API, replace the Ingress with an HTTPRoute from /raft/ to the Service above.
+# With the Gateway API, replace the Ingress with an HTTPRoute to the Service above.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: playground
 spec:
   rules:
-    - host: example.edu
+    - host: raft.example.edu
       http:
         paths:
-          - path: /raft/
+          - path: /
             pathType: Prefix
             backend:
               service: { name: playground, port: { name: http } }
-  tls: [{ hosts: [example.edu], secretName: example-edu }]
+  tls: [{ hosts: [raft.example.edu], secretName: raft-example-edu }]

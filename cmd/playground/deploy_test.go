@@ -86,10 +86,13 @@ func checkSettings(t *testing.T, file string, settings map[string]string) {
 			t.Errorf("%s: there is no option %s", file, name)
 		}
 	}
-	for _, name := range []string{"PLAYGROUND_DATA", "PLAYGROUND_BASE_PATH", "PLAYGROUND_TRUSTED_PROXIES"} {
+	for _, name := range []string{"PLAYGROUND_DATA", "PLAYGROUND_TRUSTED_PROXIES"} {
 		if settings[name] == "" {
 			t.Errorf("%s has no %s", file, name)
 		}
+	}
+	if path := settings["PLAYGROUND_BASE_PATH"]; path != "" {
+		t.Errorf("%s serves %s, but the example proxies serve the root of a host", file, path)
 	}
 }
 
@@ -173,7 +176,7 @@ func TestTheFilesForReplicas(t *testing.T) {
 	for _, s := range settings {
 		var said strings.Builder
 		o, err := parseOptions("serve", nil, func(name string) string { return s[name] }, &said)
-		if err != nil || len(strings.Split(s["PLAYGROUND_CLUSTER"], ",")) != 3 || s["PLAYGROUND_DATA"] != "" {
+		if err != nil || len(strings.Split(s["PLAYGROUND_CLUSTER"], ",")) != 3 || s["PLAYGROUND_DATA"] != "" || o.web.BasePath != "" {
 			t.Errorf("%v: %v %+v", s, err, o)
 		}
 	}
@@ -248,7 +251,7 @@ func TestTheKubernetesManifests(t *testing.T) {
 		{"group", in(pod, "securityContext", "fsGroup"), strings.Split(user, ":")[1]},
 		{"strategy", in(kinds["Deployment"], "spec", "strategy", "type"), "Recreate"},
 		{"root file system", in(container, "securityContext", "readOnlyRootFilesystem"), "true"},
-		{"path", in(kinds["Ingress"], "spec", "rules", "http", "paths", "path"), settings["PLAYGROUND_BASE_PATH"]},
+		{"path", in(kinds["Ingress"], "spec", "rules", "http", "paths", "path"), "/"},
 		{"claim", in(pod, "volumes", "persistentVolumeClaim", "claimName"), in(kinds["PersistentVolumeClaim"], "metadata", "name")},
 		{"claim of the pod for restores", in(helper, "volumes"), in(pod, "volumes")},
 		{"its mount", in(helper, "containers", "volumeMounts"), in(container, "volumeMounts")},

@@ -32,22 +32,48 @@ import (
 type reverseProxy struct {
 	name string
 	// start writes what the program is started with: the configuration as it is in deploy/, but for address, port and certificate.
-	start func(t *testing.T, dir, port, playground string, secure bool) []string
+	start func(t *testing.T, dir, port, playground string, s setup) []string
+}
+
+// setup is a way to use an example configuration.
+type setup struct {
+	secure bool
+	base   string // "/raft" follows the manual's recipe for a path
+}
+
+// configuration returns an example from deploy/. Under a path, one of its lines is replaced as the manual says.
+func (s setup) configuration(t *testing.T, name, line string, underPath ...string) string {
+	t.Helper()
+	if s.base == "" {
+		return deployed(t, name)
+	}
+	manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "operating", "deploying.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range underPath {
+		if !strings.Contains(string(manual), "`"+text+"`") {
+			t.Errorf("the manual doesn't say to write %q", text)
+		}
+	}
+	return replaced(t, deployed(t, name), map[string]string{line: strings.Join(underPath, "\n")})
 }
 
 var reverseProxies = []reverseProxy{{"nginx", startNginx}, {"caddy", startCaddy}}
 
-func startNginx(t *testing.T, dir, port, playground string, secure bool) []string {
+func startNginx(t *testing.T, dir, port, playground string, s setup) []string {
 	t.Helper()
 	const listen = "listen 443 ssl http2;"
 	to := "listen 127.0.0.1:" + port + ";"
-	if secure {
+	if s.secure {
 		to = strings.Replace(listen, "443", "127.0.0.1:"+port, 1)
 	}
-	write(t, filepath.Join(dir, "playground.conf"), replaced(t, deployed(t, "nginx.conf"), map[string]string{
-		listen: to, "127.0.0.1:8080": playground, "/etc/ssl/example.edu": filepath.Join(dir, "host"), "/var/log/nginx": dir,
+	example := s.configuration(t, "nginx.conf", "location / {", "location /raft/ {")
+	write(t, filepath.Join(dir, "playground.conf"), replaced(t, example, map[string]string{
+		listen: to, "127.0.0.1:8080": playground, "/etc/ssl/raft.example.edu": filepath.Join(dir, "host"),
 	}))
 	main := "daemon off; master_process off; pid " + dir + "/pid; error_log " + dir + "/error.log;\nevents {}\nhttp {\n"
+	main += "access_log " + dir + "/access.log;\n" // as a distribution's own file has
 	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 		main += kind + "_temp_path " + dir + "/" + kind + ";\n"
 	}
@@ -55,14 +81,16 @@ func startNginx(t *testing.T, dir, port, playground string, secure bool) []strin
 	return []string{"-p", dir, "-c", filepath.Join(dir, "main.conf"), "-e", filepath.Join(dir, "error.log")}
 }
 
-func startCaddy(t *testing.T, dir, port, playground string, secure bool) []string {
+func startCaddy(t *testing.T, dir, port, playground string, s setup) []string {
 	t.Helper()
 	site := "http://localhost:" + port + " {\n\tbind 127.0.0.1\n"
-	if secure {
+	if s.secure {
 		site = "https://localhost:" + port + " {\n\tbind 127.0.0.1\n\ttls " + dir + "/host.pem " + dir + "/host.key\n"
 	}
-	write(t, filepath.Join(dir, "Caddyfile"), replaced(t, deployed(t, "Caddyfile"), map[string]string{
-		"\n{\n": "\n{\n\tadmin off\n\tauto_https disable_redirects\n", "example.edu {\n": site, "127.0.0.1:8080": playground,
+	example := s.configuration(t, "Caddyfile", "reverse_proxy 127.0.0.1:8080",
+		"@playground path /raft /raft/*", "reverse_proxy @playground 127.0.0.1:8080")
+	write(t, filepath.Join(dir, "Caddyfile"), replaced(t, example, map[string]string{
+		"\n{\n": "\n{\n\tadmin off\n\tauto_https disable_redirects\n", "raft.example.edu {\n": site, "127.0.0.1:8080": playground,
 	}))
 	return []string{"run", "--config", filepath.Join(dir, "Caddyfile"), "--adapter", "caddyfile"}
 }
@@ -91,7 +119,7 @@ type front struct {
 }
 
 // serve starts the proxy in front of a playground. Somebody else may take the port before it does: then it tries another one.
-func (p reverseProxy) serve(t *testing.T, program, playground string, secure bool, certificate, key []byte) front {
+func (p reverseProxy) serve(t *testing.T, program, playground string, s setup, certificate, key []byte) front {
 	t.Helper()
 	for tries := 0; ; tries++ {
 		free, err := net.Listen("tcp", "127.0.0.1:0")
@@ -104,7 +132,7 @@ func (p reverseProxy) serve(t *testing.T, program, playground string, secure boo
 		dir := t.TempDir()
 		write(t, filepath.Join(dir, "host.pem"), string(certificate))
 		write(t, filepath.Join(dir, "host.key"), string(key))
-		cmd := exec.Command(program, p.start(t, dir, port, playground, secure)...)
+		cmd := exec.Command(program, p.start(t, dir, port, playground, s)...)
 		cmd.Env = append(os.Environ(), "HOME="+dir, "XDG_CONFIG_HOME="+dir, "XDG_DATA_HOME="+dir)
 		log, err := os.Create(filepath.Join(dir, "output.log"))
 		if err != nil {
@@ -126,7 +154,7 @@ func (p reverseProxy) serve(t *testing.T, program, playground string, secure boo
 		}
 		if reached(t, at, ended) {
 			t.Cleanup(stop)
-			scheme := map[bool]string{false: "http", true: "https"}[secure]
+			scheme := map[bool]string{false: "http", true: "https"}[s.secure]
 			return front{dir, scheme + "://localhost:" + port, stop}
 		}
 		if tries == 3 {
@@ -217,6 +245,11 @@ func visitorFrom(t *testing.T, trusted *x509.CertPool) (address string) {
 // TestBehindProxies: with the configurations of deploy/, whatever visitors, other sites and classes need passes, with TLS and without, and no
 // log names an address that gives access.
 func TestBehindProxies(t *testing.T) {
+	t.Run("at the root", func(t *testing.T) { testBehindProxies(t, setup{secure: true}) })
+	t.Run("under a path", func(t *testing.T) { testBehindProxies(t, setup{base: "/raft"}) })
+}
+
+func testBehindProxies(t *testing.T, s setup) {
 	certificate, key, trusted := localhost(t)
 	visitor := visitorFrom(t, trusted)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -224,6 +257,9 @@ func TestBehindProxies(t *testing.T) {
 	log, code := new(buffer), make(chan int, 1)
 	reader, writer := io.Pipe()
 	settings := serviceSettings(t)
+	if s.base != "" {
+		settings["PLAYGROUND_BASE_PATH"] = s.base + "/"
+	}
 	go func() {
 		code <- run(ctx, []string{"-addr=127.0.0.1:0", "-log-clients=yes", "-data", t.TempDir()}, func(name string) string { return settings[name] }, writer, log)
 	}()
@@ -232,18 +268,17 @@ func TestBehindProxies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	direct, below, ok := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(string(greeting[:n])), "Raft Playground: "), "/"), "/raft")
-	if !ok || below != "" {
-		t.Fatalf("%q, want it below /raft/", greeting[:n])
+	home := strings.TrimPrefix(strings.TrimSpace(string(greeting[:n])), "Raft Playground: ")
+	direct, ok := strings.CutSuffix(home, s.base+"/")
+	if !ok {
+		t.Fatalf("%q, want it at %s/", greeting[:n], s.base)
 	}
 	var visits []*proxied
 	for _, p := range reverseProxies {
-		program := p.program(t)
-		for _, secure := range []bool{false, true} {
-			v := &proxied{T: t, front: p.serve(t, program, strings.TrimPrefix(direct, "http://"), secure, certificate, key), direct: direct}
-			v.visit()
-			visits = append(visits, v)
-		}
+		front := p.serve(t, p.program(t), strings.TrimPrefix(direct, "http://"), s, certificate, key)
+		v := &proxied{T: t, front: front, direct: direct, base: s.base}
+		v.visit()
+		visits = append(visits, v)
 	}
 	if said := log.String(); !strings.Contains(said, "client="+visitor) || strings.Contains(said, "203.0.113.9") {
 		t.Errorf("visitors come from %s, but the log has\n%.2000s", visitor, said)
@@ -262,15 +297,16 @@ type proxied struct {
 	*testing.T
 	front
 	direct  string // the playground's own address
+	base    string // ask adds it to each path
 	secrets []string
 }
 
 func (v *proxied) visit() {
 	v.Helper()
 	browser := v.browser()
-	first := v.ask(browser, http.MethodGet, "/raft?lang=zh", "", http.StatusOK)
+	first := v.ask(browser, http.MethodGet, "?lang=zh", "", http.StatusOK)
 	page := first.Request.URL
-	if !strings.HasPrefix(page.String(), v.url+"/raft/s/") {
+	if !strings.HasPrefix(page.String(), v.url+v.base+"/s/") {
 		v.Errorf("a first visit leads to %s", page)
 	}
 	if policy := first.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "frame-ancestors 'none'") {
@@ -279,34 +315,34 @@ func (v *proxied) visit() {
 	if cookies := browser.Jar.Cookies(page); len(cookies) != 2 {
 		v.Errorf("%s has the cookies %v", page, cookies)
 	}
-	embed := v.ask(nil, http.MethodGet, "/raft/embed?servers=3&begin=1", "", http.StatusOK)
-	if policy := embed.Header.Get("Content-Security-Policy"); !strings.HasPrefix(embed.Request.URL.Path, "/raft/embed/s/") || strings.Contains(policy, "frame-ancestors") {
+	embed := v.ask(nil, http.MethodGet, "/embed?servers=3&begin=1", "", http.StatusOK)
+	if policy := embed.Header.Get("Content-Security-Policy"); !strings.HasPrefix(embed.Request.URL.Path, v.base+"/embed/s/") || strings.Contains(policy, "frame-ancestors") {
 		v.Errorf("an embed at %s: %q", embed.Request.URL, policy)
 	}
-	v.ask(nil, http.MethodGet, "/raft/embed.js", "", http.StatusOK)
+	v.ask(nil, http.MethodGet, "/embed.js", "", http.StatusOK)
 
-	made := decoded[struct{ ID, URL string }](v, v.ask(nil, http.MethodPost, "/raft/api/sessions", `{"seed":7}`, http.StatusCreated))
-	if made.URL != v.url+"/raft/s/"+made.ID {
+	made := decoded[struct{ ID, URL string }](v, v.ask(nil, http.MethodPost, "/api/sessions", `{"seed":7}`, http.StatusCreated))
+	if made.URL != v.url+v.base+"/s/"+made.ID {
 		v.Errorf("a cluster is at %s", made.URL)
 	}
-	class := decoded[struct{ Code, URL string }](v, v.ask(nil, http.MethodPost, "/raft/api/classes", `{"session":"`+made.ID+`"}`, http.StatusCreated))
-	if class.URL != v.url+"/raft/class/"+class.Code {
+	class := decoded[struct{ Code, URL string }](v, v.ask(nil, http.MethodPost, "/api/classes", `{"session":"`+made.ID+`"}`, http.StatusCreated))
+	if class.URL != v.url+v.base+"/class/"+class.Code {
 		v.Errorf("a class is at %s", class.URL)
 	}
-	v.secrets = append(v.secrets, made.ID, class.Code, strings.TrimPrefix(page.Path, "/raft/s/"))
+	v.secrets = append(v.secrets, made.ID, class.Code, strings.TrimPrefix(page.Path, v.base+"/s/"))
 
 	// The teacher plays, and a student sees all of it, for as long as it takes.
-	teacher, student := newFollower(v.T, v.url, "/raft/teach/"+made.ID+"/stream"), newFollower(v.T, v.url, "/raft/class/"+class.Code+"/stream")
+	teacher, student := newFollower(v.T, v.url, v.base+"/teach/"+made.ID+"/stream"), newFollower(v.T, v.url, v.base+"/class/"+class.Code+"/stream")
 	defer teacher.stream.Drop()
 	defer student.stream.Drop()
 	teacher.send(`{"id":1,"do":"speed","x":100}`, `{"id":2,"do":"play"}`)
 	student.until(func() bool { return student.now > 20_000_000 })
-	v.ask(nil, http.MethodPost, "/raft/s/"+made.ID+"/do", `{"do":"pause"}`, http.StatusOK)
+	v.ask(nil, http.MethodPost, "/s/"+made.ID+"/do", `{"do":"pause"}`, http.StatusOK)
 
 	// A long answer is whole.
-	events := "/raft/s/" + made.ID + "/events"
+	events := "/s/" + made.ID + "/events"
 	got, want := v.ask(nil, http.MethodGet, events, "", http.StatusOK).text, ""
-	if answer, err := http.Get(v.direct + events); err == nil {
+	if answer, err := http.Get(v.direct + v.base + events); err == nil {
 		text, _ := io.ReadAll(answer.Body)
 		answer.Body.Close()
 		want = string(text)
@@ -320,7 +356,7 @@ func (v *proxied) visit() {
 func (v *proxied) leavesNoTrace() {
 	v.Helper()
 	for _, secret := range v.secrets {
-		v.ask(nil, http.MethodGet, "/raft/s/"+secret, "", http.StatusBadGateway)
+		v.ask(nil, http.MethodGet, "/s/"+secret, "", http.StatusBadGateway)
 	}
 	v.stop()
 	for _, secret := range v.secrets {
@@ -346,7 +382,7 @@ type answered struct {
 
 func (v *proxied) ask(client *http.Client, method, path, body string, status int) answered {
 	v.Helper()
-	request, err := http.NewRequestWithContext(v.Context(), method, v.url+path, strings.NewReader(body))
+	request, err := http.NewRequestWithContext(v.Context(), method, v.url+v.base+path, strings.NewReader(body))
 	if err != nil {
 		v.Fatal(err)
 	}
