@@ -87,6 +87,8 @@ func TestSecure(t *testing.T) {
 		{"10.1.2.3:5000", "https, http", true}, // from the browser to the first proxy by TLS, from there without
 		{"10.1.2.3:5000", "https,http", true},
 		{"10.1.2.3:5000", "http, https", false},
+		{"10.1.2.3:5000", "wss", true}, // Traefik, for a WebSocket
+		{"10.1.2.3:5000", "ws", false},
 		{"10.1.2.3:5000", "", false},
 		{"192.0.2.1:5000", "https", true}, // a proxy needn't be listed
 	} {
@@ -117,9 +119,35 @@ func TestURLsBehindTLSProxy(t *testing.T) {
 		if made.URL != c.want+"/s/"+made.ID {
 			t.Errorf("%s: url %s", name, made.URL)
 		}
-		mayCorrect := strings.Contains(s.get("/lessons", headers...).body, `data-origin="https://play.example.org"`)
-		if mayCorrect != (c.options.URL == "") {
+		page := s.get("/lessons", headers...).body
+		if mayCorrect := strings.Contains(page, `data-origin="https://play.example.org"`); mayCorrect != (c.options.URL == "") {
 			t.Errorf("%s: the page may correct its links: %t", name, mayCorrect)
+		}
+		if hasURL := strings.Contains(page, `data-url="`+c.want+`"`); hasURL != (c.options.URL != "") {
+			t.Errorf("%s: the page has a public URL: %t", name, hasURL)
+		}
+	}
+}
+
+func TestEveryCookieIsSecureBehindTLSProxy(t *testing.T) {
+	s := newSite(t, newDefaultLimits(), Options{})
+	key := parse[created](t, s.ask(nil, http.MethodPost, "/api/sessions", "").body).ID
+	s.ask(nil, http.MethodPost, "/api/classes", `{"session":"`+key+`"}`)
+	keyCookie := httpx.TeachesCookie + "=" + key
+	for _, c := range []struct{ method, path, cookie string }{
+		{http.MethodGet, "/?lang=zh", ""},
+		{http.MethodGet, "/teach/" + key, ""},
+		{http.MethodGet, httpx.TeacherPath(key), keyCookie},
+		{http.MethodPost, httpx.TeacherPath(key) + "/forget", keyCookie},
+	} {
+		cookies := s.ask(nil, c.method, c.path, "", "X-Forwarded-Proto", "https", "Accept", "text/html", "Cookie", c.cookie).Cookies()
+		if len(cookies) == 0 {
+			t.Errorf("%s sets no cookie", c.path)
+		}
+		for _, cookie := range cookies {
+			if !cookie.Secure {
+				t.Errorf("%s sets %s", c.path, cookie)
+			}
 		}
 	}
 }

@@ -22,10 +22,23 @@ func baseOf(ctx context.Context) string {
 	return base
 }
 
+type publicURLKey struct{}
+
+// WithPublicURL returns a context in which pages tell their scripts the URL that the operator has set for links, including the base
+// path: see static/src/wire/public-url.ts.
+func WithPublicURL(ctx context.Context, url string) context.Context {
+	return context.WithValue(ctx, publicURLKey{}, url)
+}
+
+func publicURL(ctx context.Context) string {
+	url, _ := ctx.Value(publicURLKey{}).(string)
+	return url
+}
+
 type originKey struct{}
 
 // WithInferredOrigin returns a context in which pages say that their links' origin comes from the request, and not from the operator.
-// Their scripts then correct it if it is wrong: see static/src/wire/origin.ts.
+// Their scripts then correct it if it is wrong: see static/src/wire/public-url.ts.
 func WithInferredOrigin(ctx context.Context, origin string) context.Context {
 	return context.WithValue(ctx, originKey{}, origin)
 }

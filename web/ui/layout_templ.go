@@ -155,6 +155,10 @@ func styled(p *i18n.Printer, sheet, title, description, theme string, shown Unfo
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		templ_7745c5c3_Err = templ.RenderAttributes(ctx, templ_7745c5c3_Buffer, attribute("data-url", publicURL(ctx)))
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		templ_7745c5c3_Err = templ.RenderAttributes(ctx, templ_7745c5c3_Buffer, attribute("data-origin", inferredOrigin(ctx)))
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

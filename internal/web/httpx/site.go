@@ -48,7 +48,8 @@ func inferOrigin(r *http.Request) string {
 // the result to grant access.
 func IsHTTPS(r *http.Request) bool {
 	first, _, _ := strings.Cut(r.Header.Get("X-Forwarded-Proto"), ",")
-	return r.TLS != nil || strings.EqualFold(strings.TrimSpace(first), "https")
+	scheme := strings.ToLower(strings.TrimSpace(first))
+	return r.TLS != nil || scheme == "https" || scheme == "wss" // Traefik sends "wss" for a WebSocket
 }
 
 // Redirect sends the browser to one of the playground's paths. The target depends on the visitor, so the redirect is
@@ -85,6 +86,8 @@ func (s *Site) Render(w http.ResponseWriter, r *http.Request, status int, page C
 	ctx := ui.Below(ui.WithLinks(r.Context(), s.FooterLinks), s.BasePath)
 	if s.URL == "" {
 		ctx = ui.WithInferredOrigin(ctx, inferOrigin(r))
+	} else {
+		ctx = ui.WithPublicURL(ctx, s.BaseURL(r))
 	}
 	if s.Replicated {
 		ctx = ui.WithCluster(ctx)

@@ -57,7 +57,7 @@ func (s *Site) ForgetTaught(w http.ResponseWriter, r *http.Request, keys []strin
 		// A class can have hundreds of keys, and proxies limit the size of headers.
 		if name := session.NameByID(key); TeacherKey(r, name) != "" {
 			for _, path := range []string{"/teach/" + name, "/teach/" + key} {
-				http.SetCookie(w, &http.Cookie{Name: TeachesCookie, Path: s.Path(path), MaxAge: -1})
+				http.SetCookie(w, &http.Cookie{Name: TeachesCookie, Path: s.Path(path), MaxAge: -1, Secure: IsHTTPS(r)})
 			}
 		}
 	}

@@ -75,7 +75,9 @@ func redirectToName(site *httpx.Site, w http.ResponseWriter, r *http.Request, ke
 	case isProbe:
 		return false
 	default:
-		http.SetCookie(w, &http.Cookie{Name: httpx.TeachesCookie, Value: key, Path: site.Path("/teach/" + key), MaxAge: 60})
+		http.SetCookie(w, &http.Cookie{
+			Name: httpx.TeachesCookie, Value: key, Path: site.Path("/teach/" + key), MaxAge: 60, Secure: httpx.IsHTTPS(r),
+		})
 		path, query = r.URL.Path, strings.TrimPrefix(query+"&"+cookieProbe, "&")
 	}
 	_ = site.Redirect(w, r, strings.TrimSuffix(path+"?"+query, "?"))

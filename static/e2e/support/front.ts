@@ -51,7 +51,7 @@ export class Front {
   #forward(asked: IncomingMessage, response: ServerResponse): void {
     if (this.intercept(asked, response)) return;
     const real = `/static/${this.#realVersion}/`;
-    const path = asked.url?.replace(/^\/static\/(\w+)\//, (all, name) => (this.served.includes(name) ? real : all));
+    const path = asked.url?.replace(/\/static\/(\w+)\//, (all, name) => (this.served.includes(name) ? real : all));
     const headers = { ...asked.headers, "accept-encoding": "identity", "if-none-match": "" };
     const onward = request(this.#target, { path, method: asked.method, headers }, async (reply) => {
       const { "content-length": _, ...rest } = reply.headers;

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import type { State } from "./stream";
 
 /** Up to what follows it: half an address must not be taken for the whole. */
-const URL_PRINTED = /https?:\/\/[^\s"']+(?=[\s"'])/;
+const URL_PRINTED = /(?<=Raft Playground: )https?:\/\/[^\s"']+(?=[\s"'])/;
 
 /** A session made by the API: in control of it, and the address of its read-only page. */
 export type Made = { readonly session: Session; readonly viewUrl: string };

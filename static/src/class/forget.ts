@@ -5,7 +5,7 @@ import { forgetSteps } from "../run/backup";
 import { address } from "../wire/address";
 import { fetch } from "../wire/fetch";
 import { checked, list, parsed, record, text } from "../wire/json";
-import { withOwnOrigin } from "../wire/origin";
+import { withPublicOrigin } from "../wire/public-url";
 
 export type Remembered = {
   readonly label: string | undefined;
@@ -24,7 +24,7 @@ export function rememberedAssignment(id: string): Remembered | undefined {
     forgetLink(`student ${id}`);
     forgetSteps();
   };
-  return { label: link.label, privateLink: new URL(link.href, location.href).href, forget };
+  return { label: link.label, privateLink: withPublicOrigin(link.href), forget };
 }
 
 /** Asks the server, because scripts can't read the cookie with the keys. Rejects if the server can't tell. */
@@ -43,7 +43,7 @@ export async function rememberedClass(name: string, label: string | undefined): 
       // Storage is blocked, so it has no key.
     }
   };
-  return { label, privateLink: withOwnOrigin(found.teachUrl), forget };
+  return { label, privateLink: withPublicOrigin(found.teachUrl), forget };
 }
 
 /** Backups, drafts and bookmarks all name their session. A list loses only the items that do. */

@@ -4,6 +4,7 @@ import { copy } from "../browser/clipboard";
 import { showReachWarning } from "../views/share/reach";
 import { snippet } from "../views/share/snippets";
 import { address } from "../wire/address";
+import { publicUrl } from "../wire/public-url";
 import { pageLanguage } from "./api";
 
 /** Call it before pg-experiment is defined, so that the first run has the URL's values. */
@@ -38,14 +39,21 @@ function showLinks(main: HTMLElement, query: URLSearchParams): void {
   }
   const withValues = (path: string, more: Record<string, string> = {}): string =>
     `${path}?${new URLSearchParams({ ...values, ...more })}`.replace(/\?$/, "");
-  const [origin, page, lang] = [location.origin + address(""), `/experiments/${experiment}`, pageLanguage()];
+  const page = `/experiments/${experiment}`;
+  const lang = pageLanguage();
   for (const link of document.querySelectorAll<HTMLAnchorElement>(".bar a[hreflang]")) {
     link.setAttribute("href", withValues("", { lang: link.hreflang.slice(0, 2) }));
   }
   main.querySelector("a.full-page")?.setAttribute("href", withValues(address(page), { lang }));
   const title = main.querySelector("h1")?.textContent ?? "";
-  const embedded = { origin, path: `/embed${page}`, options: { ...values, lang }, title, height: Number(embedHeight) };
-  const texts: Record<string, string> = { link: withValues(origin + page), embed: snippet("html", embedded) };
+  const embedded = {
+    origin: publicUrl(),
+    path: `/embed${page}`,
+    options: { ...values, lang },
+    title,
+    height: Number(embedHeight),
+  };
+  const texts: Record<string, string> = { link: withValues(publicUrl(page)), embed: snippet("html", embedded) };
   for (const field of main.querySelectorAll<HTMLInputElement>(".copy input")) field.value = texts[field.name] ?? "";
   for (const status of main.querySelectorAll(".copy [role=status]")) status.textContent = "";
 }

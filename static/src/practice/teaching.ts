@@ -4,6 +4,7 @@ import { copy } from "../browser/clipboard";
 import { showReachWarning } from "../views/share/reach";
 import { snippet } from "../views/share/snippets";
 import { address } from "../wire/address";
+import { publicUrl } from "../wire/public-url";
 import type { Translator } from "../words/i18n";
 import { bankVersion, pageLanguage, randomSeed } from "./api";
 
@@ -38,7 +39,7 @@ function showCode(form: HTMLFormElement): void {
   const option = form.querySelector<HTMLElement>("option:checked");
   const title = option?.textContent ?? "";
   const options = { ...settings, ...(seed ? { version: String(bankVersion) } : {}), lang: pageLanguage() };
-  const origin = location.origin + address("");
+  const origin = publicUrl();
   const lines = Object.entries(settings).map(([name, value]) => `    ${name}: ${value}`);
   const texts: Record<string, string> = {
     html: snippet("html", { origin, path: `/embed/practice/${kind}`, options, title, height: embedHeight }),

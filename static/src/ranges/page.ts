@@ -5,6 +5,7 @@ import { guard } from "lit-html/directives/guard.js";
 
 import { address } from "../wire/address";
 import type { Conditions } from "../wire/conditions";
+import { publicUrl } from "../wire/public-url";
 import type { Translator } from "../words/i18n";
 import type { Boot, Moment, Run } from "./api";
 import { bank } from "./bank";
@@ -127,8 +128,8 @@ export class Page {
     const { t } = words;
     const share = (): void => {
       const options = { ...this.#moment(), lang: this.#lang };
-      const embedded = { ...embed, origin: location.origin + address(""), options, title: t("ranges.title") };
-      openDialog(shareForm(location.origin + this.#link("/ranges"), embedded, words), words);
+      const embedded = { ...embed, origin: publicUrl(), options, title: t("ranges.title") };
+      openDialog(shareForm(publicUrl(`/ranges?${new URLSearchParams(this.#moment())}`), embedded, words), words);
     };
     return this.#isEmbed
       ? html`<a class="chip plain" href=${this.#link("/ranges", { lang: this.#lang })} target="_blank">${t("ranges.fullPage")}</a>`

@@ -1,20 +1,24 @@
 // Corrects the links that the server has rendered into a page, if it was wrong about the page's origin.
 
-import { mistakenOrigin, withOwnOrigin } from "../wire/origin";
+import { mistakenOrigin, publicUrl, withPublicOrigin } from "../wire/public-url";
 import { reachWarning } from "./share/reach";
 
 export function correctRenderedLinks(): void {
-  if (mistakenOrigin() === undefined) return;
+  const mistaken = mistakenOrigin();
+  if (mistaken === undefined) return;
+  const corrected = (text: string): string => text.split(`${mistaken}/`).join(withPublicOrigin("/"));
   for (const field of document.querySelectorAll<HTMLInputElement>("input[readonly]")) {
-    field.defaultValue = withOwnOrigin(field.defaultValue);
+    field.defaultValue = corrected(field.defaultValue);
   }
   for (const link of document.querySelectorAll<HTMLAnchorElement>("a[href^=http]")) {
-    link.href = withOwnOrigin(link.href);
+    link.href = corrected(link.href);
   }
   for (const file of document.querySelectorAll<HTMLAnchorElement>('a[href^="data:text/plain"]')) {
-    file.href = file.href.replace(/;base64,(.*)/, (_, content) => `;base64,${btoa(withOwnOrigin(atob(content)))}`);
+    file.href = file.href.replace(/;base64,(.*)/, (_, content) => `;base64,${btoa(corrected(atob(content)))}`);
   }
-  if (reachWarning(location.href) !== "ui.share.reach.computer") document.getElementById("local-link")?.remove();
+  const printed = document.querySelector(".qr p")?.lastChild;
+  if (printed instanceof Text) printed.data = corrected(printed.data);
+  if (reachWarning(publicUrl()) !== "ui.share.reach.computer") document.getElementById("local-link")?.remove();
   // Only the server can draw a QR code.
   document.getElementById("mistaken-qr")?.removeAttribute("hidden");
 }

@@ -3,8 +3,8 @@
 import { address } from "./address";
 import { fetch } from "./fetch";
 import { checked, record, text } from "./json";
-import { withOwnOrigin } from "./origin";
 import type { Micros } from "./protocol";
+import { withPublicOrigin } from "./public-url";
 
 export const limits = { chapters: 40, title: 80, caption: 240 } as const;
 
@@ -83,9 +83,9 @@ export async function publish(file: string | Blob, short = false): Promise<Publi
     body: file,
   })
     .then((response) => response.text())
-    .then(withOwnOrigin)
     .catch(() => undefined);
-  return checked(answer, record({}, { story: text, url: text, figure: text, detail: text })) ?? {};
+  const published = checked(answer, record({}, { story: text, url: text, figure: text, detail: text })) ?? {};
+  return published.url === undefined ? published : { ...published, url: withPublicOrigin(published.url) };
 }
 
 /** Makes a story look like its figure file, which has no server for "Try it yourself". */

@@ -7,12 +7,13 @@ import { parseWays } from "../../class/addresses";
 import type { Way, Ways } from "../../class/addresses";
 import { codeShown } from "../../class/names";
 import { address } from "../../wire/address";
-import { mistakenOrigin } from "../../wire/origin";
+import { mistakenOrigin } from "../../wire/public-url";
 import type { Read } from "../../wire/request";
 import type { Translator } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
+import { defaultWay, urlAt } from "./class-url";
 import { PrivateLink } from "./private-link";
 
 export class CodeDialog extends Dialog {
@@ -51,16 +52,18 @@ export class CodeDialog extends Dialog {
     const { t } = words;
     if (room?.role !== "teacher") return html``;
     const known = typeof this.#ways === "string" ? undefined : this.#ways;
-    const shown = known?.ways.find(({ url }) => url === this.#chosen) ?? known?.ways[0] ?? { url: room.url, kind: "" };
+    const shown = known?.ways.find(({ url }) => url === this.#chosen) ?? known?.ways[0] ?? defaultWay(room);
+    const isMistaken = mistakenOrigin() !== undefined;
+    const typed = urlAt(isMistaken ? defaultWay(room) : shown, "/class");
     // Why the only address there is leads no phone here, and what to do.
-    const obstacle = mistakenOrigin() === undefined ? known?.obstacle : "mistaken";
+    const obstacle = isMistaken ? "mistaken" : known?.obstacle;
     const hindered = obstacle && words.first([`ui.class.address.${obstacle}`], { example: example(), port: location.port || "80" });
     return html`
       <div class="joining">
         ${known?.obstacle === undefined ? this.#sign(room.code, shown, t) : nothing}
         <div>
           ${hindered === undefined ? html`<p>${t("ui.class.join.how")}</p>` : html`<p class="obstacle" role="status">${hindered}</p>`}
-          <p class="address">${hostOf(shown)}/class</p>
+          <p class="address">${typed.replace(/^https?:\/\//, "")}</p>
           <p class="code">${codeShown(room.code)}</p>
           <p>${t("ui.class.followers", { n: room.followers })}</p>
           ${known === undefined || hindered !== undefined ? nothing : this.#reason(known, shown, words)}

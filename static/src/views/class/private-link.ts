@@ -7,9 +7,9 @@ import { copy } from "../../browser/clipboard";
 import { privatePath } from "../../class/identity";
 import { address, here } from "../../wire/address";
 import type { Teacher } from "../../wire/class";
-import { withOwnOrigin } from "../../wire/origin";
 import type { Key, Translator } from "../../words/i18n";
 import { chip } from "../shared/button";
+import { defaultWay, urlAt } from "./class-url";
 
 /** The page has just arrived with its cookie, which may be cleared later. */
 const path = privatePath(here());
@@ -37,12 +37,11 @@ export class PrivateLink {
       <input class="unseen private-link" readonly tabindex="-1" aria-label=${t("ui.class.link")} />`;
   }
 
-  async #copy({ url }: Teacher): Promise<void> {
+  async #copy(room: Teacher): Promise<void> {
     const field = this.#host.querySelector<HTMLInputElement>(".private-link");
     if (field === null || path === undefined) this.status = "ui.class.link.lost";
     else {
-      // Another device can't reach this computer as localhost, but it can reach the students' URL.
-      field.value = new URL(address(path), withOwnOrigin(url)).href;
+      field.value = urlAt(defaultWay(room), path);
       this.status = (await copy(field.value, field)) ? "ui.class.link.copied" : "ui.class.link.selected";
     }
     this.#redraw();

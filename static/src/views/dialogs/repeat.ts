@@ -6,7 +6,7 @@ import { repeat } from "lit-html/directives/repeat.js";
 import { addPart, type Outcome, parseReport, percent, type Report, violations } from "../../run/outcomes";
 import { address } from "../../wire/address";
 import { fetch } from "../../wire/fetch";
-import { withOwnOrigin } from "../../wire/origin";
+import { withPublicOrigin } from "../../wire/public-url";
 import { readBy } from "../../wire/request";
 import type { Key, Translator } from "../../words/i18n";
 import type { Model } from "../model";
@@ -126,7 +126,7 @@ function row(outcome: Outcome, runs: number, { t, number }: Translator): Templat
         <svg aria-hidden="true"><rect width=${share} height="100%" /></svg>
       </th>
       <td><b>${share}</b> <span class="count">${number(count)}</span></td>
-      <td>${example?.url === undefined ? nothing : link(withOwnOrigin(example.url))}</td>
+      <td>${example?.url === undefined ? nothing : link(withPublicOrigin(example.url))}</td>
     </tr>
   `;
 }

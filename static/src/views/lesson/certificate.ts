@@ -9,6 +9,7 @@ import { isStepDone } from "../../lesson/predictions";
 import { of } from "../../lesson/progress";
 import type { Saver } from "../../lesson/saver";
 import { address } from "../../wire/address";
+import { publicUrl } from "../../wire/public-url";
 import type { LessonContext } from "./lesson-faces";
 import { siteLink } from "./navigation";
 import { fetch } from "../../wire/fetch";
@@ -30,7 +31,7 @@ export class Certificate {
       const path = `/progress/${saver.code}`;
       return html`<div class="certificate">
         ${coverage(context, saver)}
-        <p>${t("ui.player.saved.outsideWhy")} <span class="url">${new URL(address(path), location.href).href}</span></p>
+        <p>${t("ui.player.saved.outsideWhy")} <span class="url">${publicUrl(path)}</span></p>
         ${siteLink(`${path}#${lesson.name}`, t("ui.player.saved.outside"), "main")}
       </div>`;
     }

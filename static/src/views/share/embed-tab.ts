@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { download } from "../../browser/download-url";
 import { recall, remember } from "../../browser/storage";
 import { address, isExported } from "../../wire/address";
+import { publicUrl } from "../../wire/public-url";
 import { filePreviewFragment, pageLanguage, textIn } from "../../wire/story";
 import type { Host, Pane } from "./frame";
 import { canOpen } from "./links";
@@ -64,7 +65,7 @@ export class EmbedTab {
     const what = offered.find((one) => one === this.#chosen.what) ?? offered[0] ?? "cluster";
     const formats = targetsOf(what, this.#embedded(host, what, "html"));
     // Readers can't reach a private address, so what needs no server comes first there.
-    const wishes = [this.#chosen.target, ...(reachWarning(location.origin) ? (["file", "site"] as const) : [])];
+    const wishes = [this.#chosen.target, ...(reachWarning(publicUrl()) ? (["file", "site"] as const) : [])];
     const target = wishes.find((one) => one !== undefined && formats.includes(one)) ?? "html";
     const it = this.#embedded(host, what, target);
     const code = snippet(
@@ -80,7 +81,7 @@ export class EmbedTab {
       <div class="fields">${this.#pick(host, "what", t("ui.share.what"), offered, (one) => t(`ui.embed.what.${one}`), what)}</div>
       <div class="fields">${this.#pick(host, "target", t("ui.embed.for"), formats, (one) => t(`ui.embed.for.${one}`), target)}</div>
       ${target === "site" ? this.#siteField(host) : nothing}
-      ${target === "file" || target === "site" ? nothing : reachNote(location.origin, words, what === "story" ? "file" : what === "live" ? undefined : "site")}
+      ${target === "file" || target === "site" ? nothing : reachNote(words, what === "story" ? "file" : what === "live" ? undefined : "site")}
       ${hasEngine ? html`<p class="reach" role="note">${t(isEager ? "ui.embed.engine.now" : "ui.embed.engine.later")}</p>` : nothing}
       <div class="fields">
         ${what === "story" ? nothing : this.#pick(host, "controls", t("ui.embed.controls"), ["all", "play", "none"], (one) => t(`ui.embed.controls.${one}`))}
@@ -91,8 +92,8 @@ export class EmbedTab {
       <p class="hint">${t(`ui.embed.hint.${target}`, { name: it.file ?? "", folder })}</p>
       ${draft.isEmpty ? nothing : host.noStory}
     `;
-    // Without a choice, show the preview in this page's language.
-    const shown = { ...it, options: { lang: pageLanguage(), ...it.options } };
+    // The preview comes from this page's origin. Without a choice, it has this page's language.
+    const shown = { ...it, origin: address(""), options: { lang: pageLanguage(), ...it.options } };
     if (target === "markdown")
       return { choices, preview: html`<img src=${stillOf(shown)} alt=${t("ui.share.preview")} />`, actions: [copy] };
     if (target !== "file") return { choices, preview: pagePreview(srcOf(shown), words), actions: [copy] };
@@ -128,7 +129,7 @@ export class EmbedTab {
     const all = { controls: what === "story" ? "all" : controls, lang: this.#language(target), theme };
     const look = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== "all" && value !== "auto"));
     const common = {
-      origin: location.origin + address(""),
+      origin: publicUrl(),
       path: "/embed",
       height: 600,
       title: words.t("ui.title"),

@@ -4,9 +4,12 @@ import { test } from "node:test";
 import { moved, stepOf } from "./stretch";
 import { fileUrl, linkPath, momentOf, parseLink, pictureName, pictureUrl } from "./links";
 
-test("a link is read as the server gives it, and nothing else", () => {
+test("a link is read as the server gives it, and nothing else", (t) => {
+  Object.assign(globalThis, { document: { documentElement: { dataset: { url: "https://x.example" } } } });
+  t.after(() => Reflect.deleteProperty(globalThis, "document"));
   const whole = { url: "https://x.example/open#1.abc", at: 600000, version: 1, hash: "ab", viewUrl: "https://x.example/v/y" };
   assert.deepEqual(parseLink(JSON.stringify(whole)), whole);
+  assert.deepEqual(parseLink(JSON.stringify(whole).replace(/https:\/\/x\.example/g, "http://localhost:8080")), whole, "but for its origin");
   const { url: _, ...long } = whole;
   assert.equal(parseLink(JSON.stringify(long))?.url, undefined);
   for (const bad of [undefined, "", "x", "[]", "{}", JSON.stringify({ ...whole, url: 3 }), JSON.stringify({ ...whole, at: "x" })]) {

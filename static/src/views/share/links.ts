@@ -2,8 +2,8 @@
 
 import { address } from "../../wire/address";
 import { checked, number, record, text } from "../../wire/json";
-import { withOwnOrigin } from "../../wire/origin";
 import type { Micros } from "../../wire/protocol";
+import { withPublicOrigin } from "../../wire/public-url";
 import { type Published, pageLanguage } from "../../wire/story";
 import type { Model } from "../model";
 import type { Stretch } from "./stretch";
@@ -16,7 +16,8 @@ const link = record({ at: number, hash: text }, { url: text, viewUrl: text, maxE
 
 /** parseLink reads the server's answer; undefined if it is none. */
 export function parseLink(answer: string | undefined): MomentLink | undefined {
-  return checked(answer && withOwnOrigin(answer), link);
+  const found = checked(answer, link);
+  return found && { ...found, ...(found.url && { url: withPublicOrigin(found.url) }), ...(found.viewUrl && { viewUrl: withPublicOrigin(found.viewUrl) }) };
 }
 
 /** Whether there is a link, and the run up to the moment shown is short enough for the server to open it. */

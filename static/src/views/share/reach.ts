@@ -1,5 +1,7 @@
 // Who can open a link. internal/web/classes/joinurl.go makes the same distinction for a class.
 
+import { publicUrl } from "../../wire/public-url";
+
 const thisComputer = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 const localNetwork = [
   /^(10\.\d+|172\.(1[6-9]|2\d|3[01])|192\.168|169\.254|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(\.\d+){2}$/,
@@ -16,5 +18,5 @@ export function reachWarning(url: string): "ui.share.reach.computer" | "ui.share
 
 /** Shows the warning that applies to this page, of those in web/ui/reach.templ. */
 export function showReachWarning(): void {
-  document.querySelector(`[data-reach="${reachWarning(location.href)}"]`)?.removeAttribute("hidden");
+  document.querySelector(`[data-reach="${reachWarning(publicUrl())}"]`)?.removeAttribute("hidden");
 }

@@ -10,6 +10,7 @@ import { withPanels } from "../../browser/panels";
 import { save } from "../../browser/png";
 import { post } from "../../browser/post";
 import { address, here, isExported } from "../../wire/address";
+import { publicUrl } from "../../wire/public-url";
 import { fetch } from "../../wire/fetch";
 import type { Micros } from "../../wire/protocol";
 import { type Read, sessionUrl } from "../../wire/request";
@@ -111,11 +112,9 @@ export class ShareDialog extends Dialog {
 
   protected override content(model: Model): TemplateResult {
     const host = this.#host(model);
-    // The operator may have given the server a public URL, which its links then have.
-    const { origin } = new URL(host.link?.url || host.link?.viewUrl || location.origin);
     const panes = {
-      story: () => this.#storyPane(host, origin),
-      link: () => this.#clusterPane(host, origin),
+      story: () => this.#storyPane(host),
+      link: () => this.#clusterPane(host),
       embed: () => this.#embed.pane(host),
       export: () => this.#downloads.pane(host, this.#captioned),
     };
@@ -151,7 +150,7 @@ export class ShareDialog extends Dialog {
     this.again();
   }
 
-  #storyPane(host: Host, origin: string): Pane {
+  #storyPane(host: Host): Pane {
     const { model, story } = host;
     const { lesson, words, room } = model;
     const { t } = words;
@@ -169,14 +168,14 @@ export class ShareDialog extends Dialog {
     const canPresent = room?.role === "teacher" || here().startsWith("/s/");
     const isLesson = lesson !== undefined && !this.#isEditing;
     if (!isLesson && this.#hasRun && draft.isEmpty) {
-      const cluster = this.#clusterPane(host, origin);
+      const cluster = this.#clusterPane(host);
       return { ...cluster, choices: html`${host.noStory}${cluster.choices}<p class="row">${open}</p>` };
     }
     const { field, actions } = isLesson
-      ? this.#address(host, "lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`))
+      ? this.#address(host, "lesson", t("ui.share.lesson.link"), publicUrl(`/lessons/${lesson.name}`))
       : this.#address(host, "story", t("ui.share.story.link"), story?.url && (this.#short.story ?? story.url), () => this.#shortenStory(model));
     const notes = html`
-      ${reachNote(origin, words, isLesson ? "site" : "file")}
+      ${reachNote(words, isLesson ? "site" : "file")}
       <p class="hint">${t(isLesson ? "ui.share.lesson.use" : "ui.share.story.use")}</p>
     `;
     // On a phone, the notes would push the editor's button out of view. Below an open editor, nobody would see them.
@@ -195,10 +194,10 @@ export class ShareDialog extends Dialog {
       </p>`}
     `;
     const preview = pagePreview(isLesson ? address(`/embed/${lesson.name}?${look()}`) : this.#previewed, words);
-    return { choices, preview, actions: isLesson || !reachWarning(origin) ? actions : [figureAction(host), ...actions] };
+    return { choices, preview, actions: isLesson || !reachWarning(publicUrl()) ? actions : [figureAction(host), ...actions] };
   }
 
-  #clusterPane(host: Host, origin: string): Pane {
+  #clusterPane(host: Host): Pane {
     const { model, link, at } = host;
     const { words, status } = model;
     const { t } = words;
@@ -209,7 +208,7 @@ export class ShareDialog extends Dialog {
     const choice = link?.viewUrl && radios(t("ui.share.link"), { moment: t("ui.share.thisMoment"), live: t("ui.share.live") }, this.#cluster, choose);
     if (link?.viewUrl && this.#cluster === "live") {
       const { field, actions } = this.#address(host, "live", t("ui.share.live.link"), link.viewUrl);
-      const choices = html`${choice}${field}${reachNote(origin, words, undefined)}<p class="hint">${t("ui.share.live.use")}</p>`;
+      const choices = html`${choice}${field}${reachNote(words, undefined)}<p class="hint">${t("ui.share.live.use")}</p>`;
       return { choices, preview: pagePreview(address(`/embed/v/${link.viewUrl.split("/").at(-1)}?${look()}`), words), actions };
     }
     const shorten = (): Promise<void> => this.#shortenMoment();
@@ -220,7 +219,7 @@ export class ShareDialog extends Dialog {
     }
     const preview = host.preview(pictureUrl(sessionUrl(model.stream), { picture: "stage", lang: language(), theme: pageTheme(), legend: false }, at, { from: 0, to: at }));
     if (!link?.url) return { choices: html`${choice}<p>${t("ui.share.long", { at })}</p>`, preview, actions: isExported() ? actions : [{ label: t("ui.share.shorten"), press: shorten }] };
-    return { choices: html`${choice}${field}${reachNote(origin, words, "site")}<p class="hint">${t("ui.share.holds", { at })}</p>`, preview, actions };
+    return { choices: html`${choice}${field}${reachNote(words, "site")}<p class="hint">${t("ui.share.holds", { at })}</p>`, preview, actions };
   }
 
   /** A link's field, and the buttons that give it away. */
@@ -360,7 +359,7 @@ export class ShareDialog extends Dialog {
 
 /** canSend tells whether the device has ways of its own to share, and this page may use them: a frame often may not. */
 function canSend(): boolean {
-  return "share" in navigator && matchMedia("(pointer: coarse)").matches && (!("canShare" in navigator) || navigator.canShare({ url: location.origin }));
+  return "share" in navigator && matchMedia("(pointer: coarse)").matches && (!("canShare" in navigator) || navigator.canShare({ url: publicUrl() }));
 }
 
 /** A preview looks like the page. */
