@@ -62,6 +62,13 @@ func (c *Class) Knows(token string) bool {
 	return c.roster.byToken[token] != nil
 }
 
+// HasConnectedStudents reports whether any student has the class open.
+func (c *Class) HasConnectedStudents() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.roster.countConnected() > 0
+}
+
 // Shown returns the session that everyone sees. own reports whether it is the teacher's rather than a student's. It fails like
 // session.Manager.Find, or with ErrNoClass if the class has ended.
 func (c *Class) Shown() (found *session.Session, own bool, err error) {

@@ -48,7 +48,7 @@ func (h homework) submit(path string, fields ...string) answer {
 	return h.ask(newBrowser(h.t), http.MethodPost, path, form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
 }
 
-func (h homework) uploadRoster(file string) answer {
+func (h homework) uploadRoster(file string, fields ...string) answer {
 	h.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
@@ -57,6 +57,11 @@ func (h homework) uploadRoster(file string) answer {
 		h.t.Fatal(err)
 	}
 	fmt.Fprint(part, file)
+	for i := 0; i < len(fields); i += 2 {
+		if err := form.WriteField(fields[i], fields[i+1]); err != nil {
+			h.t.Fatal(err)
+		}
+	}
 	form.Close()
 	return h.ask(newBrowser(h.t), http.MethodPost, h.results+"/roster", body.String(), "Content-Type", form.FormDataContentType())
 }
@@ -182,7 +187,7 @@ func TestAssignmentRosterAndExports(t *testing.T) {
 	}
 }
 
-func TestTheTeacherPicksTheRostersIDColumn(t *testing.T) {
+func TestAProgramChoosesTheRostersIDColumn(t *testing.T) {
 	h := newHomework(t, Options{})
 	wantInCanvas := func(row string) {
 		t.Helper()
@@ -193,23 +198,18 @@ func TestTheTeacherPicksTheRostersIDColumn(t *testing.T) {
 	const file = "Name,Email,Phone,UID,Section,Notes\nAnn,ann@example.edu,555-0101,905-123-401,1A,private\n"
 	h.redirect(h.uploadRoster(file))
 	wantInCanvas("Ann,,,ann@example.edu,1A,0")
-	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.roster.pick.notice")
-	uid := h.find(h.results, `<option value="([^"]*)">UID \(for example, 905-123-401\)`)
-	h.wantText(h.submit(h.results+"/roster", "column", "ZIP"), http.StatusUnprocessableEntity, "ui.assignment.roster.outdated")
-	h.redirect(h.submit(h.results+"/roster", "column", uid))
+	h.wantText(h.uploadRoster(file, "column", "ZIP"), http.StatusUnprocessableEntity, "ui.assignment.roster.chosen", i18n.A("value", "ZIP"))
+	h.wantText(h.submit(h.results+"/roster", "column", "UID"), http.StatusUnprocessableEntity, "ui.assignment.roster.noFile")
+	h.redirect(h.uploadRoster(file, "column", "UID"))
 	h.redirect(h.submit(h.link, "name", "Ann", "identifier", "905123401"))
 	wantInCanvas("Ann,,905-123-401,ann@example.edu,1A,0")
-	if page := h.get(h.results).body; strings.Contains(page, "555-0101") || strings.Contains(page, "#roster-columns") {
-		t.Error("the question outlasts its answer")
-	}
-	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.roster.otherColumn")
 
 	h.redirect(h.uploadRoster(file + "Bo,bo@example.edu,555-0102,905-123-402,1B,\n"))
 	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
 
 	h.wantText(h.uploadRoster("Name,PID,Phone\nCy,260003,555-0103\n"), http.StatusUnprocessableEntity, "ui.assignment.roster.ambiguous")
 	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
-	h.redirect(h.submit(h.results+"/roster", "column", "PID"))
+	h.redirect(h.uploadRoster("Name,PID,Phone\nCy,260003,555-0103\n", "column", "PID"))
 	wantInCanvas("Cy,,260003,260003,,0")
 }
 

@@ -150,7 +150,7 @@ func TestEndedClassesAreListedWithTheirRostersAfterARestart(t *testing.T) {
 
 	s = persistentSite(t, dir, new(journal.Memory))
 	if _, a := s.browse(newBrowser(t), "/teach/"+c.made.ID); !strings.Contains(a.body, teacherPath(c.made.ID)+"/students.csv") ||
-		!strings.Contains(a.body, "The roster expires on <time datetime=") {
+		!strings.Contains(a.body, "Attendance and answers expire on <time datetime=") {
 		t.Errorf("without its cluster, the class's page has no roster: %d", a.StatusCode)
 	}
 }
@@ -161,7 +161,7 @@ func TestTheTeachPageFoldsItsClasses(t *testing.T) {
 		s.dismiss(s.startInBrowser(browser, "/teach", ""))
 	}
 	_, teach := s.browse(browser, "/teaching")
-	shown, folded, _ := strings.Cut(teach.body, "<details><summary>Your classes and rosters (3)")
+	shown, folded, _ := strings.Cut(teach.body, "<details><summary>Your classes (3)")
 	if a, b := strings.Count(shown, "/students.csv"), strings.Count(folded, "/students.csv"); a != 0 || b != 3 {
 		t.Errorf("%d classes are shown and %d are folded", a, b)
 	}

@@ -28,6 +28,22 @@ func TestClassStartsFromTeachersPage(t *testing.T) {
 	}
 }
 
+func TestANewClassIsTheMainChoiceUnlessStudentsAreConnected(t *testing.T) {
+	c := newClass(t, Options{}, "")
+	mainButton := func() string {
+		_, after, _ := strings.Cut(c.post("/teach", nil, teachesCookie+"="+c.made.ID).body, `<button class="chip primary" type="submit">`)
+		label, _, _ := strings.Cut(after, "<")
+		return label
+	}
+	if got := mainButton(); got != "End that class and start a new one" {
+		t.Errorf("after a rehearsal, the main button is %q", got)
+	}
+	c.join()
+	if got := mainButton(); got != "Show this cluster to the class" {
+		t.Errorf("with a student, the main button is %q", got)
+	}
+}
+
 func TestRosterListsPredictionInTeachersLanguage(t *testing.T) {
 	s := embedSite(t, Options{})
 	page := s.post("/teach", url.Values{"lesson": {"one-leader"}, "step": {"crash"}}).Header.Get("Location")

@@ -108,12 +108,33 @@ async function download(page: Page, key: string): Promise<string> {
   return readFile(await file.path(), "utf8");
 }
 
+test("a teacher corrects a roster's columns by keyboard, on a narrow screen", async (stage) => {
+  const teacher = await createAssignment(stage, ["one-leader"]);
+  await teacher.setViewportSize(phone.viewport);
+  await expand(teacher, "roster.none");
+  const buffer = Buffer.from("Naam;Email;Nummer\nStudent Een;een@example.edu;260001\nStudent Twee;twee@example.edu;260002\n");
+  await field(teacher, "roster.file").setInputFiles({ name: "klas.csv", mimeType: "text/csv", buffer });
+  await follow(teacher, button(teacher, "roster.upload"));
+
+  const menu = teacher.getByLabel("Nummer", { exact: true });
+  await menu.focus();
+  await teacher.keyboard.press("ArrowDown");
+  await teacher.keyboard.press("ArrowDown");
+  await teacher.getByText("Student Twee (260002, twee@example.edu)").waitFor();
+  assert.ok(await menu.evaluate((one) => one === document.activeElement), "the update took the focus away");
+  await fitsWidth(teacher);
+
+  await button(teacher, "preview.confirm").press("Enter");
+  await teacher.getByRole("row", { name: /Student Twee.*260002/ }).waitFor();
+});
+
 framed("a teacher assigns lessons, a student does one in a course page, and the grade is exported", async (stage) => {
   const teacher = await createAssignment(stage, ["one-leader", "one-vote"]);
   await expand(teacher, "roster.none");
   const roster = Buffer.from("Name;Student ID\r\n王芳;007\r\nZoë Müller;008\r\n");
   await field(teacher, "roster.file").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer: roster });
   await follow(teacher, button(teacher, "roster.upload"));
+  await follow(teacher, button(teacher, "preview.confirm"));
   const link = await field(teacher, "link.students").inputValue();
   const snippet = await field(teacher, "link.embed").inputValue();
 

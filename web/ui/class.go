@@ -17,6 +17,8 @@ type ClassWay struct {
 	Teaches bool
 	// Bring is the id of the current page's session if the class can move there; otherwise empty.
 	Bring string
+	// Unattended is set for a teacher if no student is connected, as after a rehearsal.
+	Unattended bool
 }
 
 // TaughtClass is a class that the Teach page lists.

@@ -18,6 +18,8 @@ type PlainData struct {
 	Embed *EmbedData // nil unless the page is an embed
 	// ForStudent is set on a page of a student's homework.
 	ForStudent bool
+	// Reload is the path that the language link opens, if the page itself can't be requested again.
+	Reload string
 }
 
 func (d PlainData) section() siteSection {

@@ -66,7 +66,7 @@ func PlainPage(d PlainData) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if d.Embed == nil {
-				templ_7745c5c3_Err = header(d.Printer, headerData{Section: d.section()}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = header(d.Printer, headerData{Section: d.section(), Reload: d.Reload}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -207,10 +207,12 @@ func TestLateGoalsCountOnlyAfterAnExtension(t *testing.T) {
 	})
 }
 
+func listOf(people Roster) ClassList { return ClassList{Sheet: gradebook.Sheet{People: people}} }
+
 func TestRosterNamesTheRows(t *testing.T) {
 	c := newClass(t, records.InMemory(quiet), time.Time{})
 	roster := Roster{{Name: "Zed", ID: "2"}, {Name: "Éva", ID: "1", Email: "eva@example.edu"}}
-	c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: roster}))
+	c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(roster)))
 	code := c.join("eva", "eva@example.edu")
 	c.solve(code, 0, "")
 	for identifier, want := range map[string]error{"1": ErrTaken, "2": nil, "3": ErrNotOnRoster} {
@@ -231,7 +233,7 @@ func TestAnIDMatchesHoweverItIsPunctuated(t *testing.T) {
 	code := c.join("ann", "905123401") // before the upload
 	c.solve(code, 0, "")
 	roster := Roster{{Name: "Ann", ID: "905-123-401"}, {Name: "Bo", ID: "1-23"}, {Name: "Cy", ID: "12-3"}, {Name: "Di", ID: "077"}, {Name: "Jo", Login: "j.li"}}
-	c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: roster}))
+	c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(roster)))
 	c.join("Bo", "1-23")
 	for identifier, want := range map[string]error{
 		"905.123.401": ErrTaken, "905-123-401": ErrTaken, "1-23": ErrTaken, "12-3": nil, "123": ErrNotOnRoster, "0-77": nil, "jli": ErrNotOnRoster,
@@ -247,7 +249,7 @@ func TestAnIDMatchesHoweverItIsPunctuated(t *testing.T) {
 }
 
 func TestOnCorrectnessTheEntryWithTheRostersSpellingKeepsCounting(t *testing.T) {
-	a, index := &Assignment{}, Roster{{ID: "905-123-401"}}.index()
+	a, index := &Assignment{}, listOf(Roster{{ID: "905-123-401"}}).index()
 	a.Grading.Correctness = true
 	abandoned := Entry{Student: Student{Identifier: "905123401", Joined: time.Unix(1, 0)}}
 	graded := Entry{Student: Student{Identifier: "905-123-401", Joined: time.Unix(2, 0)}}
@@ -307,7 +309,7 @@ func TestDeleteLeavesNothing(t *testing.T) {
 	for _, interrupted := range []bool{false, true} {
 		c := newClass(t, records.InMemory(quiet), time.Time{})
 		id := c.key.ID()
-		c.must(c.SetRoster(t.Context(), id, gradebook.Sheet{People: Roster{{ID: "1"}}}))
+		c.must(c.SetRoster(t.Context(), id, listOf(Roster{{ID: "1"}})))
 		phone, laptop := c.join("Ann", "1"), c.join("Ann", "1")
 		c.solve(phone, 0, "")
 		c.must(c.Merge(t.Context(), c.current(), c.entry(phone).Learner, c.entry(laptop).Learner))

@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/store/movedsteps"
@@ -105,7 +104,7 @@ func TestUnreachableGoalsMakeAGradeUnknown(t *testing.T) {
 	for name, steps := range map[string][]string{"renamed": {"a", "renamed"}, "removed": {"a"}} {
 		t.Run(name, func(t *testing.T) {
 			c := newQuizClass(t, records.InMemory(quiet), time.Time{})
-			c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: Roster{{Name: "ann", ID: "ann"}, {Name: "bob", ID: "bob"}, {Name: "cy", ID: "cy"}, {Name: "di", ID: "di"}}}))
+			c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(Roster{{Name: "ann", ID: "ann"}, {Name: "bob", ID: "bob"}, {Name: "cy", ID: "cy"}, {Name: "di", ID: "di"}})))
 			c.student("ann", "a", "b")
 			c.student("bob", "a")
 			c.student("cy", "b")
@@ -196,7 +195,7 @@ func TestLostWorkIsUnknownAndBlocksNobody(t *testing.T) {
 				t.Fatal(err)
 			}
 			c := newQuizClass(t, r, time.Time{})
-			c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: Roster{{ID: "ann"}}}))
+			c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(Roster{{ID: "ann"}})))
 			c.student("ann", "a")
 			bob, cy := c.student("bob", "a", "b"), c.student("cy", "a", "b")
 			for _, key := range []string{"learner." + string(c.idOf(bob)), "learner." + string(c.idOf(cy)), rosterKey(c.key.ID())} {
@@ -219,7 +218,7 @@ func TestLostWorkIsUnknownAndBlocksNobody(t *testing.T) {
 			c.must(err)
 			c.answer(fresh, "a")
 			c.must(c.Remove(t.Context(), c.current(), c.idOf(cy)))
-			c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: Roster{{ID: "bob"}}}))
+			c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(Roster{{ID: "bob"}})))
 			c.want("bob:50")
 		})
 	}
@@ -304,7 +303,7 @@ func TestStudentBringsInWorkFromAnotherCode(t *testing.T) {
 
 func TestOneStudentsResultsHaveOnlyTheirEntries(t *testing.T) {
 	c := newQuizClass(t, records.InMemory(quiet), time.Time{})
-	c.must(c.SetRoster(t.Context(), c.key.ID(), gradebook.Sheet{People: Roster{{ID: "ann", Email: "ann@example.edu"}, {ID: "bob"}}}))
+	c.must(c.SetRoster(t.Context(), c.key.ID(), listOf(Roster{{ID: "ann", Email: "ann@example.edu"}, {ID: "bob"}})))
 	ann := c.idOf(c.student("ann", "a"))
 	c.student("bob")
 	c.student("ann@example.edu")

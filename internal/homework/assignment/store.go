@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/storeerr"
@@ -55,11 +54,6 @@ type storedAssignment struct {
 	Assignment
 }
 
-type storedRoster struct {
-	Version int `json:"version"`
-	gradebook.Sheet
-}
-
 // Store holds assignments. It is safe for concurrent use, also by several servers that share their records.
 type Store struct {
 	records  *records.Store
@@ -67,6 +61,7 @@ type Store struct {
 	library  Library
 	// writers queue this server's writes to an assignment. Otherwise a class that joins at once would mostly retry conflicts.
 	writers [16]sync.Mutex
+	indexes indexCache
 }
 
 // NewStore returns a store that uses these records.
@@ -234,51 +229,4 @@ func (s *Store) updateTrashed(ctx context.Context, id string, change func(*store
 		r.Value, err = stored.encode()
 		return err
 	})
-}
-
-// Roster returns an assignment's roster.
-func (s *Store) Roster(ctx context.Context, id string) (Roster, error) {
-	stored, err := s.loadRoster(ctx, id)
-	return stored.People, err
-}
-
-// Sheet returns the roster with what else is known of its file.
-func (s *Store) Sheet(ctx context.Context, id string) (gradebook.Sheet, error) {
-	stored, err := s.loadRoster(ctx, id)
-	return stored.Sheet, err
-}
-
-func (s *Store) loadRoster(ctx context.Context, id string) (stored storedRoster, err error) {
-	r, err := s.records.Get(ctx, rosterKey(id))
-	if errors.Is(err, records.ErrNotFound) {
-		return stored, nil
-	}
-	if err == nil {
-		err = decode(r, &stored, &stored.Version)
-	}
-	return stored, err
-}
-
-// SetRoster replaces an assignment's roster. An empty sheet removes it.
-func (s *Store) SetRoster(ctx context.Context, id string, sheet gradebook.Sheet) error {
-	if len(sheet.People) == 0 && sheet.Question == nil { // without a write, so that it works in a full store
-		return s.records.Delete(ctx, rosterKey(id))
-	}
-	if err := s.update(ctx, id, func(*storedAssignment) error { return nil }); err != nil {
-		return err
-	}
-	value, err := json.Marshal(storedRoster{firstVersion, sheet})
-	if len(value) > records.MaxValue && sheet.Question != nil { // the teacher can still rename the column
-		sheet.Question = &gradebook.Question{Candidates: sheet.Question.Candidates}
-		value, err = json.Marshal(storedRoster{firstVersion, sheet})
-	}
-	if err != nil {
-		return err
-	}
-	if _, err := s.records.Get(ctx, rosterKey(id)); errors.Is(err, records.ErrDamaged) {
-		if err := s.records.Delete(ctx, rosterKey(id)); err != nil {
-			return err
-		}
-	}
-	return s.put(ctx, rosterKey(id), value)
 }

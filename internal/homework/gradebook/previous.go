@@ -11,20 +11,20 @@ import (
 // This file recognizes the columns of the stored roster in a new file. It goes by their values, because students have joined with
 // those, and headings and positions change.
 
-// identifier returns the person's value for one of identifierFields.
-func (p Person) identifier(f field) string {
-	return [...]string{studentID: p.ID, email: p.Email, login: p.Login, canvasID: p.CanvasID}[f]
+// identifier returns the person's value for one of identifierRoles.
+func (p Person) identifier(role Role) string {
+	return [...]string{p.ID, p.Email, p.Login, p.CanvasID}[slices.Index(identifierRoles, role)]
 }
 
 // hit is a cell that has an identifier of a person on the stored roster.
 type hit struct {
-	field   field
+	role    Role
 	person  int
 	column  int
 	isShort bool // see IsShortNumber
 }
 
-// overlap describes how well a column matches one field of the stored roster.
+// overlap describes how well a column matches one role of the stored roster.
 type overlap struct {
 	people       map[int]bool // whose values it has, in rows that may be theirs
 	confirmed    int          // rows that also have the person's name or another of their identifiers
@@ -33,50 +33,56 @@ type overlap struct {
 
 func (o *overlap) score() int { return len(o.people) + o.confirmed - 2*o.contradicted }
 
-// matchingColumns returns the columns that have the stored people's identifiers.
-func (t table) matchingColumns(meter *budget.Meter, stored []Person) columns {
-	matched := columns{}
+// matchColumns uses the columns that have the stored people's identifiers, and returns them.
+func (t *Table) matchColumns(stored []Person) (matched []int) {
 	if len(stored) == 0 {
-		return matched
+		return nil
 	}
-	overlaps := t.overlaps(meter, stored)
+	overlaps := t.overlaps(stored)
 	possible := min(len(stored), len(t.body()))
-	for _, f := range identifierFields {
-		best := 0
-		for _, column := range slices.Sorted(maps.Keys(overlaps[f])) {
-			o := overlaps[f][column]
+	for _, role := range identifierRoles {
+		best, bestScore := -1, 0
+		for _, column := range slices.Sorted(maps.Keys(overlaps[role])) {
+			o := overlaps[role][column]
 			isConvincing := o.confirmed > o.contradicted || 2*o.score() >= possible
-			isBetter := o.score() > best || o.score() == best && t.named.isAt(f, column)
-			if isConvincing && isBetter && !matched.identifiesAt(column) {
-				matched[f] = column
-				best = o.score()
+			isBetter := o.score() > bestScore || o.score() == bestScore && t.Roles[column] == role
+			if isConvincing && isBetter && !slices.Contains(matched, column) {
+				best, bestScore = column, o.score()
 			}
+		}
+		if best < 0 {
+			continue
+		}
+		matched = append(matched, best)
+		// A column that students can already enter keeps the role of its heading.
+		if current := t.Roles[best]; !current.identifies() || current == CanvasID {
+			t.Roles.move(role, best)
 		}
 	}
 	return matched
 }
 
-// overlaps returns the overlap of each field with each column that has any of its values.
-func (t table) overlaps(meter *budget.Meter, stored []Person) map[field]map[int]*overlap {
+// overlaps returns the overlap of each role with each column that has any of its values.
+func (t *Table) overlaps(stored []Person) map[Role]map[int]*overlap {
 	finder := newHitFinder(stored)
 	names := map[string]bool{}
 	for _, p := range stored {
 		names[p.Name] = p.Name != ""
 	}
-	all := map[field]map[int]*overlap{studentID: {}, email: {}, login: {}, canvasID: {}}
+	all := map[Role]map[int]*overlap{StudentID: {}, Email: {}, Login: {}, CanvasID: {}}
 	for _, row := range t.body() {
-		hits := finder.find(meter, row.Cells)
-		name := t.named.name(row)
-		meter.Spend(budget.Units(len(hits)*len(hits)/10 + 5*len(name)))
-		if meter.Err() != nil {
+		hits := finder.find(t.meter, row.Cells)
+		name := t.Roles.name(row)
+		t.meter.Spend(budget.Units(len(hits)*len(hits)/10 + 5*len(name)))
+		if t.meter.Err() != nil {
 			break
 		}
 		for _, h := range hits {
 			owners := h.otherOwners(hits)
-			o := all[h.field][h.column]
+			o := all[h.role][h.column]
 			if o == nil {
 				o = &overlap{people: map[int]bool{}}
-				all[h.field][h.column] = o
+				all[h.role][h.column] = o
 			}
 			switch {
 			case names[name] && name == stored[h.person].Name, slices.Contains(owners, h.person):
@@ -95,7 +101,7 @@ func (t table) overlaps(meter *budget.Meter, stored []Person) map[field]map[int]
 // otherOwners returns the people that a row belongs to according to its other kinds of identifiers.
 func (h hit) otherOwners(row []hit) (people []int) {
 	for _, other := range row {
-		if other.field != h.field && other.column != h.column && !other.isShort {
+		if other.role != h.role && other.column != h.column && !other.isShort {
 			people = append(people, other.person)
 		}
 	}
@@ -108,10 +114,10 @@ type hitFinder struct{ byKey, byCell map[string][]hit }
 func newHitFinder(stored []Person) hitFinder {
 	finder := hitFinder{byKey: map[string][]hit{}, byCell: map[string][]hit{}}
 	for i, p := range stored {
-		for _, f := range identifierFields {
-			if identifier := p.identifier(f); identifier != "" {
+		for _, role := range identifierRoles {
+			if identifier := p.identifier(role); identifier != "" {
 				key := LooseKey(identifier)
-				finder.byKey[key] = append(finder.byKey[key], hit{field: f, person: i, isShort: IsShortNumber(identifier)})
+				finder.byKey[key] = append(finder.byKey[key], hit{role: role, person: i, isShort: IsShortNumber(identifier)})
 			}
 		}
 	}
@@ -120,7 +126,7 @@ func newHitFinder(stored []Person) hitFinder {
 
 func (f hitFinder) find(meter *budget.Meter, cells []string) (hits []hit) {
 	for column, cell := range cells {
-		isTime := strings.Contains(cell, ":") && kindOf(cell) != email
+		isTime := strings.Contains(cell, ":") && kindOf(cell) != Email
 		if cell == "" || len(cell) > MaxIdentifier || isTime {
 			continue
 		}
@@ -138,39 +144,4 @@ func (f hitFinder) find(meter *budget.Meter, cells []string) (hits []hit) {
 		}
 	}
 	return hits
-}
-
-// with returns the named columns, overruled by the matched ones. A column that students can already enter keeps its field.
-func (c columns) with(matched columns) columns {
-	all := maps.Clone(c)
-	for f, column := range matched {
-		if c.identifiesAt(column) && !c.isAt(canvasID, column) {
-			continue
-		}
-		maps.DeleteFunc(all, func(_ field, other int) bool { return other == column })
-		all[f] = column
-	}
-	return all
-}
-
-// patternOf returns what is stored about a rejected column's sample, such as 999-9999. The value itself may be private.
-func patternOf(cell string) string {
-	if kindOf(cell) == email {
-		return "@"
-	}
-	return strings.ReplaceAll(shapeOf(cell), "a", "")
-}
-
-// areRejected reports whether the teacher has rejected as many columns of a kind, with values that look like these columns'.
-func (t table) areRejected(f field, found []int, rejected []string) bool {
-	rejected = slices.DeleteFunc(slices.Clone(rejected), func(pattern string) bool { return kindOf(pattern) != f })
-	if len(found) > len(rejected) {
-		return false
-	}
-	for _, column := range found {
-		if !slices.ContainsFunc(t.values(column), func(cell string) bool { return slices.Contains(rejected, patternOf(cell)) }) {
-			return false
-		}
-	}
-	return true
 }

@@ -1,15 +1,11 @@
 package gradebook
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
-	"strings"
-	"unicode"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/text/spreadsheet"
@@ -30,7 +26,8 @@ const (
 	FaultQuote      Fault = "quote"      // a quotation mark that isn't closed
 	FaultEmpty      Fault = "empty"      // no people
 	FaultColumns    Fault = "columns"    // no column of IDs or email addresses
-	FaultAmbiguous  Fault = "ambiguous"  // only the teacher can tell which of several columns identifies the students
+	FaultAmbiguous  Fault = "ambiguous"  // several columns could identify the students
+	FaultChosen     Fault = "chosen"     // a chosen column that the file doesn't have
 	FaultMissing    Fault = "missing"    // a person without an identifier
 	FaultIdentifier Fault = "identifier" // a value that is neither an ID nor an email address
 	FaultRounded    Fault = "rounded"    // an ID that a spreadsheet has rounded
@@ -68,51 +65,72 @@ func (e Entered) Finds(people []Person) bool {
 type Sheet struct {
 	People  []Person     `json:"people"`
 	Skipped []SkippedRow `json:"skipped,omitempty"`
-	// Question is nil unless there are columns that the teacher has yet to decide on.
-	Question *Question `json:"question,omitempty"`
-	// Rejected has a pattern for each column that the teacher has decided against: see patternOf.
+	// Rejected comes only from earlier versions. It has "@" if the teacher decided against a column of addresses, and a pattern
+	// such as 999-9999 for a column of IDs.
 	Rejected []string `json:"rejected,omitempty"`
 }
 
-// ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
-// addresses. previous is the stored roster, if any. The work is charged to the budget in ctx. An error is a *RosterError,
-// unless ctx has ended. With FaultAmbiguous, the sheet has a question.
-func ReadRoster(ctx context.Context, raw []byte, entered Entered, previous Sheet) (Sheet, error) {
-	rows, err := spreadsheet.Read(ctx, raw, "姓名", "学号", "邮箱", "邮件")
-	if err == nil && len(rows) == 0 {
-		err = &RosterError{Fault: FaultEmpty}
-	}
+// Table is one sheet of a file, with the choices that decide how it is read. Its methods charge the budget that it was opened with.
+type Table struct {
+	Sheets []string // the names of a workbook's sheets
+	Sheet  int
+	Rows   []spreadsheet.Row
+	Header int // an index into Rows, or -1
+	Roles  Roles
+	// Unsure are the unused columns whose values look like a kind of identifier that the roster lacks.
+	Unsure []int
+
+	meter *budget.Meter
+}
+
+// Open returns a sheet of a file, with its likely header and no column in use. An error is a *RosterError, unless ctx has ended.
+func Open(ctx context.Context, raw []byte, sheet int) (*Table, error) {
+	rows, sheets, err := spreadsheet.Read(ctx, raw, sheet, "姓名", "学号", "邮箱", "邮件")
 	if err != nil {
-		return Sheet{}, asRosterError(err)
+		return nil, asRosterError(err)
 	}
-	sheet, err := tableOf(unfolded(rows)).read(budget.From(ctx), entered, previous)
-	if err != nil && markup.MatchString(rows[0].Cell(0)) {
-		return Sheet{}, &RosterError{Fault: FaultFormat}
+	t := &Table{Sheets: sheets, Sheet: sheet, Rows: unfolded(rows), meter: budget.From(ctx)}
+	t.Header = findHeader(t.Rows)
+	t.Roles = make(Roles, widthOf(t.Rows))
+	return t, nil
+}
+
+// ReadRoster reads the first sheet of a file that nobody will review. previous is the stored roster, if any. chosen names
+// columns of IDs or addresses by their headings or numbers. It fails like Open.
+func ReadRoster(ctx context.Context, raw []byte, entered Entered, previous Sheet, chosen ...string) (Sheet, error) {
+	t, err := Open(ctx, raw, 0)
+	if err != nil {
+		return Sheet{}, err
 	}
-	return sheet, asRosterError(err)
+	rejected := t.recognize(entered, previous)
+	for _, column := range chosen {
+		if err := t.identifyBy(column); err != nil {
+			return Sheet{}, err
+		}
+	}
+	sheet, err := t.read(false)
+	sheet.Rejected = rejected
+	return sheet, t.explain(err)
+}
+
+// Read returns the students for a teacher to review. Unlike ReadRoster, it skips every row that has no valid identifier, such
+// as a signature below the table. It fails like Open.
+func (t *Table) Read() (Sheet, error) {
+	sheet, err := t.read(true)
+	return sheet, t.explain(err)
 }
 
 // markup matches the start of the HTML and XML that some registrars' systems save as XLS.
 var markup = regexp.MustCompile(`^<([!?]|\w+[ >]|\w+$)`)
 
-// Answer reads the question's file again with the candidates that have these column numbers. It fails like ReadRoster.
-func (s Sheet) Answer(ctx context.Context, chosen ...int) (Sheet, error) {
-	q := s.Question
-	t := tableOf(q.Rows)
-	if q.Settled != nil {
-		t.named = q.Settled
+func (t *Table) explain(err error) error {
+	switch {
+	case t.meter.Err() != nil:
+		return asRosterError(t.meter.Err())
+	case err != nil && len(t.Rows) > 0 && markup.MatchString(t.Rows[0].Cell(0)):
+		return &RosterError{Fault: FaultFormat}
 	}
-	candidates := using(q.Candidates, func(c Candidate) bool { return slices.Contains(chosen, c.Column) })
-	sheet, err := t.readWith(budget.From(ctx), candidates)
-	sheet.Rejected = slices.DeleteFunc(slices.Clone(s.Rejected), func(pattern string) bool {
-		return slices.ContainsFunc(candidates, func(c Candidate) bool { return c.field() == kindOf(pattern) })
-	})
-	for _, c := range candidates {
-		if !c.Used {
-			sheet.Rejected = append(sheet.Rejected, patternOf(c.Sample))
-		}
-	}
-	return sheet, asRosterError(err)
+	return err
 }
 
 func asRosterError(err error) error {
@@ -130,80 +148,16 @@ func asRosterError(err error) error {
 	return err
 }
 
-func tableOf(rows []spreadsheet.Row) table {
-	named, header := findColumns(rows)
-	return table{rows, header, named}
-}
-
-func using(candidates []Candidate, isUsed func(Candidate) bool) []Candidate {
-	candidates = slices.Clone(candidates)
-	for i, c := range candidates {
-		candidates[i].Used = isUsed(c)
-	}
-	return candidates
-}
-
-// read uses the columns that have the previous roster's values, and then those with a known heading. It uses another only if its
-// heading says that the school issued it, or if students could otherwise enter nothing that the roster has.
-func (t table) read(meter *budget.Meter, entered Entered, previous Sheet) (sheet Sheet, err error) {
-	matched := t.matchingColumns(meter, previous.People)
-	if len(matched) == 0 { // the answers were about another list
-		previous = Sheet{}
-	}
-	t, candidates := t.settle(meter, entered, previous, matched)
-	attempts := [][]Candidate{candidates}
-	isEnterable := func(c Candidate) bool { return c.Used && entered.allows(c.Email) }
-	if !slices.ContainsFunc(candidates, isEnterable) && !t.suffices(entered) {
-		attempts = nil
-		for _, guess := range t.guesses(candidates, entered) {
-			attempts = append(attempts, using(candidates, func(c Candidate) bool { return c == guess || c.Used && c.Email != guess.Email }))
-		}
-		attempts = append(attempts, candidates)
-	}
-	for i, attempt := range attempts {
-		next, failure := t.readWith(meter, attempt)
-		if i == 0 || failure == nil {
-			sheet = next
-			candidates = attempt
-			err = failure
-		}
-		if failure == nil {
-			break
-		}
-	}
-	if more := withIssued(candidates); !slices.Equal(more, candidates) {
-		if next, failure := t.readWith(meter, more); failure == nil {
-			sheet = next
-			candidates = more
-			err = nil
-		}
-	}
-	if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultColumns && len(candidates) > 0 {
-		err = &RosterError{Fault: FaultAmbiguous}
-	} else if err != nil {
-		return Sheet{}, err
-	}
-	sheet.Rejected = previous.Rejected
-	// Columns that students can't enter are worth a question only if the roster depends on one, or its heading says so.
-	matters := map[field]bool{studentID: entered.ID, email: entered.Email}
-	for _, c := range candidates {
-		if err != nil || c.Used || isHeading(c.Heading) {
-			matters[c.field()] = true
-		}
-	}
-	candidates = slices.DeleteFunc(candidates, func(c Candidate) bool { return !matters[c.field()] })
-	if len(candidates) > 0 {
-		sheet.Question = &Question{Candidates: candidates, Rows: t.needed(candidates, sheet.Skipped), Settled: t.named}
-	}
-	return sheet, cmp.Or(meter.Err(), err)
-}
-
-// readWith reads the named columns and the candidates that are marked as used.
-func (t table) readWith(meter *budget.Meter, candidates []Candidate) (Sheet, error) {
-	if !t.named.identify() && !slices.ContainsFunc(candidates, func(c Candidate) bool { return c.Used }) {
+func (t *Table) read(isReviewed bool) (Sheet, error) {
+	switch {
+	case len(t.Rows) == 0:
+		return Sheet{}, &RosterError{Fault: FaultEmpty}
+	case !t.Roles.identify() && len(t.Unsure) > 0:
+		return Sheet{}, &RosterError{Fault: FaultAmbiguous}
+	case !t.Roles.identify():
 		return Sheet{}, &RosterError{Fault: FaultColumns}
 	}
-	entries, err := t.classify(meter, candidates)
+	entries, err := t.classify(isReviewed)
 	if err != nil {
 		return Sheet{}, err
 	}
@@ -237,16 +191,26 @@ func (t table) readWith(meter *budget.Meter, candidates []Candidate) (Sheet, err
 
 // unfolded gives each address its own row if the file is one line of them, as copied from a mail program.
 func unfolded(rows []spreadsheet.Row) []spreadsheet.Row {
+	if len(rows) != 1 {
+		return rows
+	}
 	var all []spreadsheet.Row
 	for _, cell := range rows[0].Cells {
-		if kindOf(cell) == email {
+		if kindOf(cell) == Email {
 			all = append(all, spreadsheet.Row{Number: rows[0].Number, Cells: []string{cell}})
 		}
 	}
-	if len(rows) > 1 || len(all) < 2 {
+	if len(all) < 2 {
 		return rows
 	}
 	return all
+}
+
+func widthOf(rows []spreadsheet.Row) (width int) {
+	for _, row := range rows {
+		width = max(width, len(row.Cells))
+	}
+	return width
 }
 
 func (p Person) sameAs(other Person) bool {
@@ -254,74 +218,72 @@ func (p Person) sameAs(other Person) bool {
 	return p == other
 }
 
-func (c columns) person(row spreadsheet.Row) (Person, error) {
-	p := Person{Name: c.name(row), Section: CleanName(c.cell(row, section))}
-	if misdecoded.MatchString(p.Name) {
-		return p, &RosterError{Fault: FaultEncoding}
+// maxSampledRows is how many rows decide what a column contains.
+const maxSampledRows = 200
+
+func (t *Table) body() []spreadsheet.Row { return t.Rows[t.Header+1:] }
+
+func (t *Table) sample() []spreadsheet.Row { return t.body()[:min(len(t.body()), maxSampledRows)] }
+
+// Heading returns a column's cell in the header, or "".
+func (t *Table) Heading(column int) string {
+	if t.Header < 0 {
+		return ""
 	}
-	for _, target := range []struct {
-		field field
-		value *string
-	}{{studentID, &p.ID}, {email, &p.Email}, {login, &p.Login}, {canvasID, &p.CanvasID}} {
-		cell := c.cell(row, target.field)
-		if cell == "" {
-			continue
-		}
-		cell = unformatted(cell)
-		if exponent.MatchString(cell) {
-			return p, rowError(FaultRounded, row, cell)
-		}
-		identifier, ok := CleanIdentifier(cell)
-		if !ok || target.field == email && !IsEmail(identifier) {
-			return p, rowError(FaultIdentifier, row, cell)
-		}
-		*target.value = identifier
-	}
-	if p.Email == "" && IsEmail(p.ID) {
-		p.ID, p.Email = "", p.ID
-	}
-	if len(p.Identifiers()) == 0 {
-		return p, rowError(FaultMissing, row, p.Name)
-	}
-	return p, nil
+	return t.Rows[t.Header].Cell(column)
 }
 
-func (c columns) name(row spreadsheet.Row) string {
-	given, family := c.cell(row, givenName), c.cell(row, familyName)
-	full := c.cell(row, fullName)
-	if given == "" && family != "" { // next to "Surname", "Name" is the given name
-		given, full = full, ""
-	}
-	switch {
-	case full != "":
-		return CleanName(full)
-	case !strings.ContainsFunc(given+family, func(r rune) bool { return !unicode.In(r, unicode.Han, unicode.Hangul) }):
-		return CleanName(family + given)
-	}
-	return CleanName(given + " " + family)
-}
+// maxTriedSheets is how many sheets OpenBest looks at.
+const maxTriedSheets = 5
 
-var (
-	// misdecoded matches what letters of other code pages turn into when they are read as Windows-1252, such as £ for Ł.
-	misdecoded = regexp.MustCompile(`[£¥³¹¼½¾¿¯]\pL|\pL[£¥³¹¼½¾¿¯]`)
-	exponent   = regexp.MustCompile(`^(\d)(?:[.,](\d+))?[eE]\+(\d+)$`)
-	asText     = regexp.MustCompile(`^(?:="(.*)"|'(.*)|#([\w.@-]+))$`)
-	decimals   = regexp.MustCompile(`^(\d+)[.,]00?$`)
-	thousands  = regexp.MustCompile(`^\d{1,3}([,']\d{3})+$`)
-	addressee  = regexp.MustCompile(`^[^<>]*<([^<>]+@[^<>]+)>$`)
-)
-
-// unformatted removes what other programs add to an identifier: ="007", '007, Brightspace's #007, 1234.0, 1,234 and Ann <ann@a.edu>.
-func unformatted(cell string) string {
-	cell = asText.ReplaceAllString(cell, "$1$2$3")
-	cell = decimals.ReplaceAllString(cell, "$1")
-	if parts := exponent.FindStringSubmatch(cell); parts != nil {
-		if power, _ := strconv.Atoi(parts[3]); power == len(parts[2]) { // no digit is lost
-			return parts[1] + parts[2]
+// OpenBest returns the sheet that a preview starts with, after Suggest: the first one with a known heading for the identifiers,
+// or else the one with the most students. That passes over a cover sheet. It fails like Open.
+func OpenBest(ctx context.Context, raw []byte, entered Entered, previous Sheet) (*Table, error) {
+	var best *Table
+	most := -1
+	for sheet := 0; sheet == 0 || sheet < min(len(best.Sheets), maxTriedSheets); sheet++ {
+		t, err := Open(ctx, raw, sheet)
+		if err != nil && best == nil {
+			return nil, err
+		}
+		if err != nil {
+			break
+		}
+		t.Suggest(entered, previous)
+		found, _ := t.Read()
+		if len(found.People) > most {
+			best, most = t, len(found.People)
+		}
+		// Trying further sheets must not use up the budget for reading the best one.
+		if most > 1 && best.Known().identify() || t.meter.Spent() > budget.Request/8 {
+			break
 		}
 	}
-	if thousands.MatchString(cell) {
-		return strings.NewReplacer(",", "", "'", "").Replace(cell)
+	return best, nil
+}
+
+// Known returns the roles that the header's known headings stand for.
+func (t *Table) Known() Roles {
+	roles := make(Roles, len(t.Roles))
+	if t.Header >= 0 {
+		copy(roles, headerOf(t.Rows[t.Header]))
 	}
-	return addressee.ReplaceAllString(cell, "$1")
+	return roles
+}
+
+// Choose applies the teacher's choice for each column. It returns a role that several columns have although only one may, or Unused.
+func (t *Table) Choose(roles Roles, entered Entered) (repeated Role) {
+	known := t.Known()
+	clear(t.Roles)
+	for column, role := range roles[:min(len(roles), len(t.Roles))] {
+		switch {
+		case role == Name && known[column] == familyName:
+			role = familyName
+		case role != Name && role != Unused && slices.Contains(t.Roles, role):
+			repeated = role
+		}
+		t.Roles[column] = role
+	}
+	t.findUnsure(entered)
+	return repeated
 }

@@ -42,6 +42,9 @@ func TestReadRoster(t *testing.T) {
 	both := []Person{zoe, wang}
 	plain := "Name,Student ID,Email\nZoë Müller,007,zoe@example.edu\n王芳,202301020304,wang@example.edu\n"
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(plain) }
+	chosenColumns := map[string][]string{
+		"no header": {"2", "3"}, "unknown header": {"Nummer", "Adres"}, "unknown ID heading": {"UID"}, "unknown email heading": {"Contact"},
+	}
 	for name, test := range map[string]struct {
 		file string
 		want []Person
@@ -87,14 +90,8 @@ func TestReadRoster(t *testing.T) {
 			[]Person{{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}},
 		},
 	} {
-		sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Sheet{})
-		if sheet.Question != nil { // these files have no unrelated column
-			var all []int
-			for _, c := range sheet.Question.Candidates {
-				all = append(all, c.Column)
-			}
-			sheet, err = sheet.Answer(t.Context(), all...)
-		}
+		// A program has to name the columns that have no known heading.
+		sheet, err := ReadRoster(t.Context(), []byte(test.file), either, Sheet{}, chosenColumns[name]...)
 		if got := sheet.People; err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %+v, %v; want %+v", name, got, err, test.want)
 		}
@@ -135,7 +132,7 @@ func TestReadRosterRejects(t *testing.T) {
 	}
 }
 
-// describe lists each person's identifiers, the skipped rows, the candidates (with ! if used and ? if not), and the fault.
+// describe lists each person's identifiers, the skipped rows, and the fault.
 func describe(sheet Sheet, err error) string {
 	var got []string
 	for _, p := range sheet.People {
@@ -144,64 +141,52 @@ func describe(sheet Sheet, err error) string {
 	for _, s := range sheet.Skipped {
 		got = append(got, fmt.Sprintf("%s@%d", s.Reason, s.Row))
 	}
-	if sheet.Question != nil {
-		for _, c := range sheet.Question.Candidates {
-			got = append(got, c.Value()+map[bool]string{true: "!", false: "?"}[c.Used])
-		}
-	}
 	if refused, ok := errors.AsType[*RosterError](err); ok {
 		got = append(got, string(refused.Fault))
 	}
 	return strings.Join(got, " ")
 }
 
-func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
+func TestAProgramGetsAnUnknownColumnOnlyIfItIsNeeded(t *testing.T) {
 	id, email := Entered{ID: true}, Entered{Email: true}
 	for _, test := range []struct {
 		entered    Entered
 		file, want string
-		answered   string // after picking the first candidate
 	}{
-		{either, "Name,Email,Phone\nAnn,a@x.edu,555-0101\nBo,b@x.edu,555-0102\n", "a@x.edu b@x.edu Phone?", "555-0101+a@x.edu 555-0102+b@x.edu"},
-		{either, "Name,Student ID,Lab partner\nAnn,1,b@x.edu\nBo,2,a@x.edu\n", "1 2 Lab partner?", "1+b@x.edu 2+a@x.edu"},
-		{either, "Name,Banner ID,Lab partner\nAnn,1001,b@x.edu\n", "1001 Banner ID! Lab partner?", "1001"},
-		{either, "Name,Campus Email,Phone\nAnn,a@x.edu,5550101\n", "a@x.edu Phone? Campus Email!", "5550101"},
-		{either, "Name,UID,Quiz 1,Partner\nAnn,260001,10/20,b@x.edu\n", "UID? Quiz 1? Partner? ambiguous", "260001"},
-		{either, "Name,EMPLID,Email,Phone\nAnn,260001,a@x.edu,5550101\n", "260001+a@x.edu EMPLID! Phone?", "260001+a@x.edu"},
-		{id, "Name,Phone,Banner ID,Email\nAnn,5550101,260001,a@x.edu\n", "260001+a@x.edu Phone? Banner ID!", "5550101+a@x.edu"},
-		{id, "Student ID,Campus Email,Advisor email\n1001,a@x.edu,t@x.edu\n", "1001+a@x.edu Campus Email!", "1001+a@x.edu"},
-		{either, "Email,Campus ID\na@x.edu,N001\nb@x.edu,N001\n", "a@x.edu b@x.edu", ""},
-		{either, "Email,EMPLID\na@x.edu,2.02301E+11\n", "a@x.edu EMPLID?", "rounded"},
-		{either, "Ann,5550101,a@x.edu\n", "a@x.edu 2? 3!", "5550101"},
-		{either, "Name,UID,Phone\nAnn,260001,5550101\n", "UID? Phone? ambiguous", "260001"},
-		{either, "Name,Email,UID\nAnn,a@x.edu,260001\nBo,,260002\n", "a@x.edu note@3 UID?", "260001+a@x.edu 260002"},
-		{either, "Name,Email,UID\nAnn,,260001\nBo,,260002\n", "260001 260002 UID!", "260001 260002"},
-		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu", ""},
-		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n",
-			"26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1 Reg No!", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1"},
-		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n",
-			"A1001+a@x.edu A1002+b@x.edu header@3 repeat@5 PID!", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5"},
-		{id, "Username,UID\nalee,260001\nbli,260002\n", "alee bli UID?", "260001+alee 260002+bli"},
-		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu UID? Phone?", "260001+a@x.edu"},
-		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu UID?", "rounded"},
-		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu", ""},
-		{either, "ID,Start time,Email,Number\n2,1/2/27 9:00:01,a@x.edu,260001\n1,1/2/27 9:02:01,b@x.edu,260002\n", "a@x.edu b@x.edu ID? Number?", "2+a@x.edu 1+b@x.edu"},
-		{email, "ID,Email,Number\n1,a@x.edu,260001\n", "a@x.edu ID? Number?", "1+a@x.edu"},
-		{id, "学号,姓名,手机号\n1,王芳,13800138000\n", "1 学号! 手机号?", "1"},
-		{either, "ID,Email\n1,a@x.edu\n", "1+a@x.edu", ""},
-		{either, "Email,UID,SSN\na@x.edu,905-12-3401,000-12-3456\n", "a@x.edu UID?", "905-12-3401+a@x.edu"},
-		{either, "Email,UID,Room\na@x.edu,905 123 401,Hall 12\n", "a@x.edu UID?", "905123401+a@x.edu"},
-		{either, "Name,UID,Phone\nAnn,260001,555 0101\n", "260001 UID! Phone?", "260001"},
-		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002", ""},
-		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu", ""},
+		{either, "Name,Email,Phone\nAnn,a@x.edu,555-0101\nBo,b@x.edu,555-0102\n", "a@x.edu b@x.edu"},
+		{either, "Name,Student ID,Lab partner\nAnn,1,b@x.edu\nBo,2,a@x.edu\n", "1 2"},
+		{either, "Name,Banner ID,Lab partner\nAnn,1001,b@x.edu\n", "1001"},
+		{either, "Name,Campus Email,Phone\nAnn,a@x.edu,5550101\n", "a@x.edu"},
+		{either, "Name,UID,Quiz 1,Partner\nAnn,260001,10/20,b@x.edu\n", "ambiguous"},
+		{either, "Name,EMPLID,Email,Phone\nAnn,260001,a@x.edu,5550101\n", "260001+a@x.edu"},
+		{id, "Name,Phone,Banner ID,Email\nAnn,5550101,260001,a@x.edu\n", "260001+a@x.edu"},
+		{id, "Student ID,Campus Email,Advisor email\n1001,a@x.edu,t@x.edu\n", "1001+a@x.edu"},
+		{either, "Email,Campus ID\na@x.edu,N001\nb@x.edu,N001\n", "a@x.edu b@x.edu"},
+		{either, "Email,EMPLID\na@x.edu,2.02301E+11\n", "a@x.edu"},
+		{either, "Ann,5550101,a@x.edu\n", "a@x.edu"},
+		{either, "Name,UID,Phone\nAnn,260001,5550101\n", "ambiguous"},
+		{either, "Name,Email,UID\nAnn,a@x.edu,260001\nBo,,260002\n", "a@x.edu note@3"},
+		{either, "Name,Email,UID\nAnn,,260001\nBo,,260002\n", "260001 260002"},
+		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu"},
+		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1"},
+		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5"},
+		{id, "Username,UID\nalee,260001\nbli,260002\n", "alee bli"},
+		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
+		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu"},
+		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu"},
+		{either, "ID,Start time,Email,Number\n2,1/2/27 9:00:01,a@x.edu,260001\n1,1/2/27 9:02:01,b@x.edu,260002\n", "a@x.edu b@x.edu"},
+		{email, "ID,Email,Number\n1,a@x.edu,260001\n", "a@x.edu"},
+		{id, "学号,姓名,手机号\n1,王芳,13800138000\n", "1"},
+		{either, "ID,Email\n1,a@x.edu\n", "1+a@x.edu"},
+		{either, "Email,UID,SSN\na@x.edu,905-12-3401,000-12-3456\n", "a@x.edu"},
+		{either, "Email,UID,Room\na@x.edu,905 123 401,Hall 12\n", "a@x.edu"},
+		{either, "Name,UID,Phone\nAnn,260001,555 0101\n", "260001"},
+		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002"},
+		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
 	} {
 		sheet, err := ReadRoster(t.Context(), []byte(test.file), test.entered, Sheet{})
-		got, answered := describe(sheet, err), ""
-		if q := sheet.Question; q != nil {
-			answered = describe(sheet.Answer(t.Context(), q.Candidates[0].Column))
-		}
-		if got != test.want || answered != test.answered {
-			t.Errorf("%q:\n got %s, then %s\nwant %s, then %s", test.file, got, answered, test.want, test.answered)
+		if got := describe(sheet, err); got != test.want {
+			t.Errorf("%q:\n got %s\nwant %s", test.file, got, test.want)
 		}
 	}
 }
@@ -209,35 +194,24 @@ func TestAColumnWithAnUnknownHeadingIsAskedAbout(t *testing.T) {
 func TestAnotherUpload(t *testing.T) {
 	const (
 		headless = "Ann,260001,a@x.edu\nBo,260002,b@x.edu\n"
-		phones   = "Email,Phone\na@x.edu,555-0101\n"
 		form     = "ID,Email,Number\n1,a@x.edu,260001\n2,b@x.edu,260002\n"
 		plain    = "Name,Student ID,Email\nAnn,260001,a@x.edu\nBo,260002,b@x.edu\n"
 		both     = "260001+a@x.edu 260002+b@x.edu"
 	)
-	for name, test := range map[string]struct {
-		first        string
-		answer       []int // nil leaves a question open
-		second, want string
-	}{
-		"no header":          {headless, []int{1, 2}, headless, both},
-		"an open question":   {headless, nil, headless, "a@x.edu b@x.edu 2? 3!"},
-		"none of these":      {phones, []int{}, "Mobile,Email\n555-0199,a@x.edu\n", "a@x.edu"},
-		"a new candidate":    {phones, []int{}, "Email,UID\na@x.edu,260001\n", "a@x.edu UID?"},
-		"the real IDs":       {form, []int{2}, form, both},
-		"the row numbers":    {form, []int{0}, form, "1+a@x.edu 2+b@x.edu"},
-		"neither":            {form, []int{}, form, "a@x.edu b@x.edu"},
-		"stored row numbers": {"ID,Email\n1,a@x.edu\n2,b@x.edu\n", nil, form, "1+a@x.edu 2+b@x.edu ID! Number?"},
-		"partners first":     {plain, nil, "Name,Partner,Own,UID\nAnn,b@x.edu,a@x.edu,260001\nBo,a@x.edu,b@x.edu,260002\n", both},
-		"only partners":      {plain, nil, "ID,Partner\n260001,b@x.edu\n260002,a@x.edu\n", "260001 260002 Partner?"},
-		"a rival heading":    {plain, nil, "Name,Student ID,UID\nAnn,770001,260-001\n", "260-001 UID! Student ID?"},
-		"renamed usernames":  {"Name,Username\nAnn,alee\n", nil, "Name,Account\nAnn,alee\n", "alee"},
-		"a corrected guess":  {"EMPLID,Email\n770001,a@x.edu\n", nil, "EMPLID,Email,Student ID\n770001,a@x.edu,260001\n", "260001+a@x.edu"},
-		"other students":     {plain, nil, "Email,UID\nc@x.edu,260003\n", "c@x.edu UID?"},
+	for name, test := range map[string]struct{ first, chosen, second, want string }{
+		"no header":          {headless, "2", headless, both},
+		"no choice":          {headless, "", headless, "a@x.edu b@x.edu"},
+		"the real IDs":       {form, "Number", form, both},
+		"the row numbers":    {form, "ID", form, "1+a@x.edu 2+b@x.edu"},
+		"neither":            {form, "", form, "a@x.edu b@x.edu"},
+		"stored row numbers": {"ID,Email\n1,a@x.edu\n2,b@x.edu\n", "", form, "1+a@x.edu 2+b@x.edu"},
+		"partners first":     {plain, "", "Name,Partner,Own,UID\nAnn,b@x.edu,a@x.edu,260001\nBo,a@x.edu,b@x.edu,260002\n", both},
+		"only partners":      {plain, "", "ID,Partner\n260001,b@x.edu\n260002,a@x.edu\n", "260001 260002"},
+		"a rival heading":    {plain, "", "Name,Student ID,UID\nAnn,770001,260-001\n", "260-001"},
+		"renamed usernames":  {"Name,Username\nAnn,alee\n", "", "Name,Account\nAnn,alee\n", "alee"},
+		"other students":     {plain, "", "Email,UID\nc@x.edu,260003\n", "c@x.edu"},
 	} {
-		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{})
-		if test.answer != nil {
-			sheet, err = sheet.Answer(t.Context(), test.answer...)
-		}
+		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{}, test.chosen)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -247,21 +221,79 @@ func TestAnotherUpload(t *testing.T) {
 	}
 }
 
+func TestAColumnThatWasRejectedInAnEarlierVersionStaysUnused(t *testing.T) {
+	var sheet Sheet
+	err := json.Unmarshal([]byte(`{"people":[{"email":"a@x.edu"}],"rejected":["999999"]}`), &sheet)
+	for range 2 {
+		if err == nil {
+			sheet, err = ReadRoster(t.Context(), []byte("EMPLID,Email\n770001,a@x.edu\n"), either, sheet)
+		}
+		if got := describe(sheet, err); got != "a@x.edu" {
+			t.Errorf("got %s", got)
+		}
+	}
+}
+
 func TestUnusedColumnsAreNotStored(t *testing.T) {
 	const ann = "Ann,private,a@x.edu,555-0101,260001,private\n"
 	const file = "Name,Notes,Email,Phone,UID,Health\n" + ann + ann + "Bo,private,,555-0102,260002,private\n"
-	wantWithout := func(sheet Sheet, err error, text string) {
-		t.Helper()
+	for _, chosen := range []string{"", "UID"} {
+		sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{}, chosen)
 		stored, _ := json.Marshal(sheet)
-		if err != nil || strings.Contains(string(stored), text) {
-			t.Fatalf("want no %q in %s, %v", text, stored, err)
+		if err != nil || strings.Contains(string(stored), "private") || strings.Contains(string(stored), "555") {
+			t.Errorf("column %q: stored %s, %v", chosen, stored, err)
 		}
 	}
-	sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{})
-	wantWithout(sheet, err, "private")
-	sheet, err = sheet.Answer(t.Context(), 4)
-	wantWithout(sheet, err, "555")
-	sheet, err = ReadRoster(t.Context(), []byte(file), either, sheet)
-	wantWithout(sheet, err, "555")
-	wantWithout(sheet, err, "private")
+}
+
+func TestAPreviewSuggestsColumnsInAnyLanguage(t *testing.T) {
+	sheet := func(name string, rows ...string) string {
+		cells := strings.ReplaceAll(strings.Join(rows, "</p></c></table-row><table-row><c><p>"), ",", "</p></c><c><p>")
+		return `<table name="` + name + `"><table-row><c><p>` + cells + "</p></c></table-row></table>"
+	}
+	workbook := archive(t, map[string]string{"content.xml": "<d><body><spreadsheet>" +
+		sheet("Cover", "Distributed Systems", "Course,CS4250") + sheet("List", "Naam,Nummer", "Ann Lee,260001", "Bo Li,260002") + "</spreadsheet></body></d>"})
+	for _, test := range [][2]string{
+		{"Studentnummer;Voornaam;Tussenvoegsel;Achternaam;E-mailadres\n260001;Anna;de;Vries;a.devries@x.edu\n260002;Bram;;Smit;b.smit@x.edu\n",
+			"Anna de Vries, Bram Smit: 260001+a.devries@x.edu 260002+b.smit@x.edu"},
+		{"DANH SÁCH LỚP\nSTT,MSSV,Họ và tên,Giới tính,Email\n1,260001,Nguyễn Văn An,Nam,a@x.edu\n2,260002,Lê Văn Bình,Nam,b@x.edu\n,Giảng viên (ký tên)\n",
+			"Nguyễn Văn An, Lê Văn Bình: 260001+a@x.edu 260002+b@x.edu title@1 note@5"},
+		{"nazwisko;imie;imie2;skreslony;login_office365\nNowak;Jan;;0;260001@x.edu\nWilk;Ewa;Maria;0;260002@x.edu\n",
+			"Nowak Jan, Wilk Ewa: 260001@x.edu 260002@x.edu"},
+		{"Name,Email,Phone\nAnn,a@x.edu,5550101\nBo,b@x.edu,5550102\n", "Ann, Bo: a@x.edu b@x.edu"},
+		{"Name,ID,Partner\nAnn,1001,bo@x.edu\nBo,1002,ann@x.edu\n", "Ann, Bo: 1001 1002"},
+		{workbook, "Ann Lee, Bo Li: 260001 260002"},
+	} {
+		table, err := OpenBest(t.Context(), []byte(test[0]), either, Sheet{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		found, err := table.Read()
+		var names []string
+		for _, p := range found.People {
+			names = append(names, p.Name)
+		}
+		if got := strings.Join(names, ", ") + ": " + describe(found, err); got != test[1] {
+			t.Errorf("%.80q:\n got %s\nwant %s", test[0], got, test[1])
+		}
+	}
+}
+
+func TestSameName(t *testing.T) {
+	for _, pair := range [][2]string{
+		{"Ann Lee", "LEE, ann"}, {"Zoë Müller", "Zoe Muller"}, {"Zoë Müller", "Zoe Mueller"}, {"Ann Lee", "Ann Marie Lee"}, {"Ann M. Lee", "Ann Marie Lee"},
+		{"Ann", "Ann Lee"}, {"Đỗ Thị Hà", "Ha Do"}, {"王芳", "芳 王"}, {"Wang Xiaoming", "Xiao-Ming Wang"}, {"Pat O'Neil", "pat oneil"}, {"Łukasz Groß", "Lukasz Gross"},
+	} {
+		if !SameName(pair[0], pair[1]) || !SameName(pair[1], pair[0]) {
+			t.Errorf("%q are one name", pair)
+		}
+	}
+	for _, pair := range [][2]string{
+		{"Ann Lee", "Bo Lee"}, {"Ann Lee", "Ann Li"}, {"Student A", "Student B"}, {"Student 1", "Student 12"}, {"王芳", "王小芳"}, {"王芳", "Wang Fang"},
+		{"Amy", "May"}, {"A", "Ann Lee"}, {"?", "Ann Lee"}, {"Nguyễn Văn An", "Nguyễn Văn Bình"}, {"Wei Wei", "Wei Li"},
+	} {
+		if SameName(pair[0], pair[1]) || SameName(pair[1], pair[0]) {
+			t.Errorf("%q are two names", pair)
+		}
+	}
 }

@@ -3,7 +3,6 @@ package gradebook
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -50,104 +49,114 @@ type entry struct {
 func (e entry) skipped(withText bool) SkippedRow {
 	s := SkippedRow{Row: e.row.Number, Reason: e.skip}
 	if withText {
-		filled := slices.DeleteFunc(slices.Clone(e.row.Cells), func(cell string) bool { return cell == "" })
-		s.Text = usertext.Line(strings.Join(filled, " · "), 80)
+		s.Text = usertext.Line(strings.Join(filled(e.row), " · "), 80)
 	}
 	return s
 }
 
 // classify returns an entry for each row but the header. A row is judged by its identifier columns, so that no name or other
 // cell can make a student look like a header or a total.
-func (t table) classify(meter *budget.Meter, candidates []Candidate) (entries []entry, err error) {
-	rows, header := t.rows, t.header
-	c := maps.Clone(t.named)
-	for _, candidate := range candidates {
-		if candidate.Used {
-			c[candidate.field()] = candidate.Column
-		}
-	}
-	unknownHeadings := map[field]string{}
-	for f, column := range c {
-		if heading := t.heading(column); heading != "" && !isHeading(heading) {
-			unknownHeadings[f] = heading
-		}
-	}
-	for i, row := range rows {
-		for _, column := range c {
-			meter.Spend(budget.Units(20 + 5*len(row.Cell(column))))
+func (t *Table) classify(isReviewed bool) (entries []entry, err error) {
+	roles := t.Roles
+	hasStudents := false
+	for i, row := range t.Rows {
+		for _, column := range roles.used() {
+			t.meter.Spend(budget.Units(20 + 5*len(row.Cell(column))))
 		}
 		e := entry{row: row}
-		e.person, err = c.person(row)
+		e.person, err = roles.person(row)
 		switch {
-		case i == header && len(headerOf(row)) > 0:
+		case i == t.Header && (isReviewed || len(t.Known().used()) > 0):
 			continue
-		case i == header:
-			e.skip = SkipHeader // a guess, which the teacher should see
-		case i < header:
+		case i < t.Header:
 			e.skip = SkipTitle
-		case header >= 0 && slices.Equal(row.Cells, rows[header].Cells):
+		case t.Header >= 0 && slices.Equal(row.Cells, t.Rows[t.Header].Cells): // also a guessed header, which the teacher should see
 			e.skip = SkipHeader
 		default:
-			if next := c.nextHeader(meter, row); next != nil {
-				c, e.skip = next, SkipHeader
-				for f, heading := range unknownHeadings {
-					if column := slices.Index(row.Cells, heading); column >= 0 {
-						c[f] = column
-					}
-				}
-			} else {
-				e.skip = c.remark(row)
+			next := t.nextHeader(roles, row)
+			if next == nil {
+				e.skip = roles.remark(row)
+				break
 			}
-		}
-		if fault, ok := errors.AsType[*RosterError](err); ok && fault.Fault == FaultMissing && e.skip == "" &&
-			slices.ContainsFunc(candidates, func(one Candidate) bool { return row.Cell(one.Column) != "" }) {
-			e.skip, err = SkipNote, nil // the teacher's answer may bring this student back
+			e.skip = SkipHeader
+			if hasStudents {
+				roles = next
+			}
 		}
 		if e.skip == "" && err != nil {
-			return nil, err
-		}
-		if err != nil {
+			if !t.maySkip(e, err, isReviewed) {
+				return nil, err
+			}
+			e.skip = SkipNote
 			e.person = Person{}
-		}
-		if e.skip == SkipNote && err != nil { // the columns may have slipped
-			if address := emailIn(meter, row); address != "" {
-				e.person, e.skip = Person{Email: address}, ""
+		} else if err != nil {
+			e.person = Person{}
+			if e.skip == SkipNote { // the columns may have slipped
+				e.person.Email = emailIn(t.meter, row)
 			}
 		}
-		if err := meter.Err(); err != nil {
+		if err := t.meter.Err(); err != nil {
 			return nil, err
 		}
-		if e.skip == "" || e.skip == SkipNote && c.name(row) != "" { // a skipped student's text is stored too
-			e.row = withColumns(row, slices.Collect(maps.Values(c)))
+		isStudent := e.skip == "" || e.skip == SkipNote && (roles.name(row) != "" || e.person.Email != "")
+		if isStudent { // a skipped student's text is stored too
+			e.row = withColumns(row, roles.used())
 		}
+		hasStudents = hasStudents || e.skip == ""
 		entries = append(entries, e)
 	}
-	rescue(entries)
+	judgeByIDs(entries)
 	return entries, nil
 }
 
-// nextHeader returns the columns that a row names, if it is the header of another table or page.
-func (c columns) nextHeader(meter *budget.Meter, row spreadsheet.Row) columns {
-	for _, f := range identifierFields {
-		cell := c.cell(row, f)
+// maySkip reports whether a row that can't be read is skipped, instead of making the whole file fail.
+func (t *Table) maySkip(e entry, err error, isReviewed bool) bool {
+	fault, _ := errors.AsType[*RosterError](err)
+	if isReviewed && fault.Fault == FaultIdentifier {
+		return len(e.person.Identifiers()) == 0
+	}
+	hasUnsureValue := slices.ContainsFunc(t.Unsure, func(column int) bool { return e.row.Cell(column) != "" })
+	return fault.Fault == FaultMissing && (isReviewed || hasUnsureValue)
+}
+
+// withColumns returns a row that has only these cells.
+func withColumns(row spreadsheet.Row, keep []int) spreadsheet.Row {
+	kept := spreadsheet.Row{Number: row.Number}
+	for _, column := range keep {
+		kept.Cells = append(kept.Cells, row.Cell(column))
+	}
+	return kept
+}
+
+// nextHeader returns the roles of the columns below a row, if it is the header of another table or page.
+func (t *Table) nextHeader(current Roles, row spreadsheet.Row) Roles {
+	for _, role := range identifierRoles {
+		cell := current.cell(row, role)
 		if _, valid := CleanIdentifier(cell); valid && !isHeading(cell) && !strings.Contains(cell, " ") {
 			return nil
 		}
 	}
-	meter.Spend(costOfScanning(row))
+	t.meter.Spend(costOfScanning(row))
 	next := headerOf(row)
-	repeated := !slices.ContainsFunc(identifierFields, func(f field) bool {
-		column, ok := c[f]
-		there, named := next[f]
-		return ok && (!named || there != column)
-	})
-	switch {
-	case len(next) > 1 && next.identify():
-		return next
-	case repeated:
-		return c
+	if len(next.used()) < 2 || !next.identify() {
+		isMoved := func(role Role) bool {
+			return current.Has(role) && slices.Index(next, role) != slices.Index(current, role)
+		}
+		if slices.ContainsFunc(identifierRoles, isMoved) {
+			return nil
+		}
+		return current
 	}
-	return nil
+	// A heading means what it means in the first header.
+	for column, role := range t.Roles {
+		if there := slices.Index(row.Cells, t.Heading(column)); there >= 0 && t.Heading(column) != "" {
+			if role.identifies() {
+				next.move(role, there)
+			}
+			next[there] = role
+		}
+	}
+	return next
 }
 
 func costOfScanning(row spreadsheet.Row) (work budget.Units) {
@@ -159,15 +168,15 @@ func costOfScanning(row spreadsheet.Row) (work budget.Units) {
 
 var total = regexp.MustCompile(`(?i)^((grand |sub-?)?totals?\b.*|(sum|count)[\s:\d]*|[合总小]计.*|共\s*\d.*)$`)
 
-// remark returns the reason to skip a row that doesn't look like a student. rescue has the last word.
-func (c columns) remark(row spreadsheet.Row) Skip {
-	first := row.Cells[slices.IndexFunc(row.Cells, func(cell string) bool { return cell != "" })]
-	identified := slices.ContainsFunc(identifierFields, func(f field) bool { return c.cell(row, f) != "" })
-	_, canvas := c[canvasID]
-	name := c.name(row)
+// remark returns the reason to skip a row that doesn't look like a student. judgeByIDs has the last word.
+func (r Roles) remark(row spreadsheet.Row) Skip {
+	first := filled(row)[0]
+	identified := slices.ContainsFunc(identifierRoles, func(role Role) bool { return r.cell(row, role) != "" })
+	canvas := r.Has(CanvasID)
+	name := r.name(row)
 	switch {
 	case canvas && !identified && (name == "" || name == canvasPoints),
-		canvas && name == "Student, Test" && c.cell(row, studentID) == "":
+		canvas && name == "Student, Test" && r.cell(row, StudentID) == "":
 		return SkipCanvas
 	case total.MatchString(first) && (name == "" || total.MatchString(name)):
 		return SkipTotal
@@ -193,14 +202,20 @@ func isAddress(cell string) bool {
 	return len(cell) <= MaxIdentifier && strings.Contains(cell, "@") && IsEmail(cell)
 }
 
-// rescue keeps the titles, totals and notes that have a student's identifier. Almost any word or number is a valid ID, so it
-// must resemble the others: the 30 in "Total, 30" isn't an ID in a class whose IDs have 8 digits, or in a class of 30.
-func rescue(entries []entry) {
+// judgeByIDs keeps the titles, totals and notes that have a student's identifier. Almost any word or number is a valid ID, so it
+// must resemble the others: the 30 in "Total, 30" isn't an ID in a class whose IDs have 8 digits, or in a class of 30. That also
+// reveals a last row of totals in any language.
+func judgeByIDs(entries []entry) {
 	var ids knownIDs
-	for _, e := range entries {
-		if e.skip == "" {
-			ids.add(e.person)
+	for i, e := range entries {
+		if e.skip != "" {
+			continue
 		}
+		if i == len(entries)-1 && ids.isTotal(e.person) {
+			entries[i] = entry{row: e.row, skip: SkipTotal}
+			break
+		}
+		ids.add(e.person)
 	}
 	for i, e := range entries {
 		if slices.ContainsFunc(e.person.Identifiers(), func(id string) bool {
@@ -219,7 +234,7 @@ func rescue(entries []entry) {
 
 // knownIDs describes the IDs of the rows that are certainly students.
 type knownIDs struct {
-	students       int
+	students, sum  int
 	shapes         map[string]bool
 	words, letters bool // whether an ID has no digit, and whether one isn't a number
 	shortestNumber int  // in digits, or 0 if no ID is a number
@@ -234,6 +249,8 @@ func (k *knownIDs) add(p Person) {
 		k.shapes[shapeOf(id)] = true
 		switch {
 		case isNumber(id):
+			n, _ := strconv.Atoi(id)
+			k.sum += n
 			k.shortestNumber = min(len(id), cmp.Or(k.shortestNumber, len(id)))
 		case !IsEmail(id):
 			k.words, k.letters = k.words || !hasDigit(id), true
@@ -246,11 +263,28 @@ func (k *knownIDs) resemble(id string) bool {
 	case k.students == 0:
 		return hasDigit(id)
 	case isNumber(id):
-		return k.shortestNumber > 0 && len(id) >= k.shortestNumber && id != strconv.Itoa(k.students)
+		return k.shortestNumber > 0 && len(id) >= k.shortestNumber && id != strconv.Itoa(k.students) && !k.isTally(id)
 	case hasDigit(id):
 		return k.letters
 	}
 	return k.words
+}
+
+// isTotal reports whether a row has only a tally or a label where the students have their identifiers.
+func (k *knownIDs) isTotal(p Person) bool {
+	othersHaveNumbers := k.students > 1 && k.shortestNumber > 0 && !k.words
+	isNameless := !strings.ContainsFunc(p.Name, unicode.IsLetter)
+	return !slices.ContainsFunc(p.Identifiers(), func(id string) bool {
+		isLabel := othersHaveNumbers && isNameless && kindOf(id) == Name
+		return !isLabel && !k.isTally(id)
+	})
+}
+
+// isTally reports whether a number counts the students or adds up their IDs, as a spreadsheet's row of totals does.
+func (k *knownIDs) isTally(id string) bool {
+	isCount := id == strconv.Itoa(k.students) && !k.shapes[shapeOf(id)]
+	isSum := id == strconv.Itoa(k.sum) && !IsShortNumber(id)
+	return k.students > 1 && (isCount || isSum)
 }
 
 func isNumber(text string) bool { return strings.Trim(text, "0123456789") == "" }

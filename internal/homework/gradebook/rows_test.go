@@ -89,6 +89,10 @@ func TestEveryRowIsAStudentOrReported(t *testing.T) {
 		{"Naam,Nummer\nAnn,1001\n", "1001 header@1"},
 		{"Raft,2026\nName,ID\nAnn,260001\nTotal,1\nBo,260002\n# checked\n,,late\nAnn,260001\n", "260001 260002 title@1 total@4 note@6 note@7 repeat@8"},
 		{"Name,ID\nAnn,1\nBo,3\nCount,2\n", "1 3 total@4"},
+		{"Name,ID\nAnn,260001\nBo,260002\nTotal,520003\n", "260001 260002 total@4"},
+		{"Naam,ID\nAnn,260001\nBo,260002\nTotaal,2\n", "260001 260002 total@4"},
+		{"ID,Name\n260001,Ann\n260002,Bo\nTotaal,2\n", "260001 260002 total@4"},
+		{"Name,ID\nAnn,1\nBo,2\nCy,3\n", "1 2 3"},
 		{"学号,姓名\n1001,王芳\n共 1 人,\n", "1001 total@3"},
 		{"Student,ID,SIS User ID,SIS Login ID\nPoints Possible,,,\nAnn,,1001,alee\n\"Student, Test\",99,,3f9ac1\n", "1001 canvas@2 canvas@4"},
 	} {
@@ -99,7 +103,7 @@ func TestEveryRowIsAStudentOrReported(t *testing.T) {
 }
 
 func TestNoHeadingInAnotherColumnHidesAStudent(t *testing.T) {
-	for _, word := range append(slices.Concat(slices.Collect(maps.Values(headings))...), "Total", "Sum", "合计", "# 1") {
+	for _, word := range append(slices.Concat(append(slices.Collect(maps.Values(headings)), givenNameHeadings)...), "Total", "Sum", "合计", "# 1") {
 		for _, header := range []string{"Name,Student ID,Other\n", ""} {
 			for _, rows := range []string{"%[1]s,1001,%[1]s\nBo,1002,x\nCy,1003,x\n", "Ann,1001,x\nBo,1002,x\n%[1]s,1003,%[1]s\n"} {
 				if file := header + fmt.Sprintf(rows, word); summary(t, file) != "1001 1002 1003" {

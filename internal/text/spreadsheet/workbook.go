@@ -25,17 +25,28 @@ type workbook struct {
 	meter *budget.Meter
 }
 
-// readWorkbook reads the first sheet of a workbook.
-func readWorkbook(meter *budget.Meter, raw []byte) ([]Row, error) {
+// maxSheets limits the sheets that can be read.
+const maxSheets = 100
+
+// readWorkbook returns the rows of one sheet, and the names of all.
+func readWorkbook(meter *budget.Meter, raw []byte, sheet int) ([]Row, []string, error) {
 	archive, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	if err != nil {
-		return nil, ErrFormat
+		return nil, nil, ErrFormat
 	}
 	w := workbook{archive.File, meter}
 	if w.find("content.xml") != nil {
-		return w.readODS()
+		return w.readODS(sheet)
 	}
-	return w.readXLSX()
+	names, paths, err := w.visibleSheets()
+	if err != nil {
+		return nil, nil, err
+	}
+	if sheet < 0 || sheet >= len(paths) {
+		return nil, nil, ErrFormat
+	}
+	rows, err := w.readXLSX(paths[sheet])
+	return rows, names, err
 }
 
 // find avoids zip.Reader.Open, whose index of directories takes quadratic time in the length of a name.
@@ -110,11 +121,7 @@ func (t *richText) String() string {
 	return t.Text + strings.Join(t.Runs, "")
 }
 
-func (w workbook) readXLSX() ([]Row, error) {
-	name, err := w.firstSheet()
-	if err != nil {
-		return nil, err
-	}
+func (w workbook) readXLSX(name string) ([]Row, error) {
 	var shared struct {
 		Strings []richText `xml:"si"`
 	}
@@ -169,11 +176,12 @@ func (w workbook) readXLSX() ([]Row, error) {
 	return rows.all, nil
 }
 
-// firstSheet returns the path of the first visible sheet.
-func (w workbook) firstSheet() (string, error) {
+// visibleSheets returns the names of an XLSX file's sheets, and their paths in the archive.
+func (w workbook) visibleSheets() (names, paths []string, err error) {
 	var book struct {
 		Sheets []struct {
 			ID    string `xml:"id,attr"`
+			Name  string `xml:"name,attr"`
 			State string `xml:"state,attr"`
 		} `xml:"sheets>sheet"`
 	}
@@ -184,7 +192,7 @@ func (w workbook) firstSheet() (string, error) {
 		} `xml:"Relationship"`
 	}
 	if err := cmp.Or(w.readPart("xl/workbook.xml", &book), w.readPart("xl/_rels/workbook.xml.rels", &links)); err != nil {
-		return "", err
+		return nil, nil, err
 	}
 	targets := map[string]string{}
 	for _, link := range links.All {
@@ -195,12 +203,17 @@ func (w workbook) firstSheet() (string, error) {
 		if !ok || sheet.State != "" && sheet.State != "visible" {
 			continue
 		}
-		if absolute, ok := strings.CutPrefix(target, "/"); ok {
-			return absolute, nil
+		file, isAbsolute := strings.CutPrefix(target, "/")
+		if !isAbsolute {
+			file = path.Join("xl", target)
 		}
-		return path.Join("xl", target), nil
+		names = append(names, sheet.Name)
+		paths = append(paths, file)
+		if len(names) == maxSheets {
+			break
+		}
 	}
-	return "", ErrFormat
+	return names, paths, nil
 }
 
 // columnOf returns the column of a cell name such as "C7", starting at 0. It never exceeds maxColumns.
@@ -259,18 +272,26 @@ type odsRow struct {
 	} `xml:",any"` // cells that a merged cell covers have another element name
 }
 
-// odsSheet is the rows of a sheet, including those in print headers and in groups that can be collapsed.
-type odsSheet []odsRow
+// odsSheet has the rows of a sheet, including those in print headers and in groups that can be collapsed.
+type odsSheet struct {
+	name string
+	rows []odsRow
+}
 
-func (s *odsSheet) UnmarshalXML(in *xml.Decoder, _ xml.StartElement) error {
+func (s *odsSheet) UnmarshalXML(in *xml.Decoder, start xml.StartElement) error {
+	for _, attribute := range start.Attr {
+		if attribute.Name.Local == "name" {
+			s.name = attribute.Value
+		}
+	}
 	for depth := 1; depth > 0; {
 		token, err := in.Token()
 		switch token := token.(type) {
 		case xml.StartElement:
 			switch token.Name.Local {
 			case "table-row":
-				*s = append(*s, odsRow{})
-				err = in.DecodeElement(&(*s)[len(*s)-1], &token)
+				s.rows = append(s.rows, odsRow{})
+				err = in.DecodeElement(&s.rows[len(s.rows)-1], &token)
 			case "table-header-rows", "table-rows", "table-row-group":
 				depth++
 			default:
@@ -286,20 +307,24 @@ func (s *odsSheet) UnmarshalXML(in *xml.Decoder, _ xml.StartElement) error {
 	return nil
 }
 
-func (w workbook) readODS() ([]Row, error) {
+func (w workbook) readODS(sheet int) ([]Row, []string, error) {
 	var content struct {
 		Sheets []odsSheet `xml:"body>spreadsheet>table"`
 	}
 	if err := w.readPart("content.xml", &content); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if len(content.Sheets) == 0 {
-		return nil, ErrFormat
+	var names []string
+	for _, one := range content.Sheets[:min(len(content.Sheets), maxSheets)] {
+		names = append(names, one.name)
+	}
+	if sheet < 0 || sheet >= len(names) {
+		return nil, nil, ErrFormat
 	}
 	rows := table{meter: w.meter}
 	number := 1
 	var cells []string
-	for _, row := range content.Sheets[0] {
+	for _, row := range content.Sheets[sheet].rows {
 		cells = cells[:0]
 		for _, cell := range row.Cells {
 			var text strings.Builder
@@ -311,9 +336,9 @@ func (w workbook) readODS() ([]Row, error) {
 			}
 		}
 		if err := rows.add(number, cells); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		number += max(row.Repeated, 1)
 	}
-	return rows.all, nil
+	return rows.all, names, nil
 }

@@ -1,13 +1,11 @@
 package assignments
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
@@ -21,15 +19,11 @@ import (
 // maxRosterUpload leaves room for a gradebook export with many columns.
 const maxRosterUpload = 4 << 20
 
-// The reasons why an answer about the roster's columns can't be applied.
-const (
-	faultOutdated gradebook.Fault = "outdated"
-	faultRename   gradebook.Fault = "rename" // the file was too large to keep
-)
+// faultNoFile means that a column was chosen without the file, which is never stored.
+const faultNoFile gradebook.Fault = "noFile"
 
 var rosterFaults = map[gradebook.Fault]string{
-	faultOutdated:             "ui.assignment.roster.outdated",
-	faultRename:               "ui.assignment.roster.rename",
+	faultNoFile:               "ui.assignment.roster.noFile",
 	gradebook.FaultFormat:     "ui.assignment.roster.format",
 	gradebook.FaultEncoding:   "ui.assignment.roster.encoding",
 	gradebook.FaultTooLarge:   "ui.assignment.roster.tooLarge",
@@ -37,87 +31,89 @@ var rosterFaults = map[gradebook.Fault]string{
 	gradebook.FaultEmpty:      "ui.assignment.roster.empty",
 	gradebook.FaultColumns:    "ui.assignment.roster.columns",
 	gradebook.FaultAmbiguous:  "ui.assignment.roster.ambiguous",
+	gradebook.FaultChosen:     "ui.assignment.roster.chosen",
 	gradebook.FaultMissing:    "ui.assignment.roster.missing",
 	gradebook.FaultIdentifier: "ui.assignment.roster.identifier",
 	gradebook.FaultRounded:    "ui.assignment.roster.rounded",
 	gradebook.FaultDuplicate:  "ui.assignment.roster.duplicate",
 }
 
-// UploadRoster replaces or removes the roster, or answers the question about its columns. A file with an error changes no student.
+func faultText(p *i18n.Printer, e *gradebook.RosterError) string {
+	return p.T(rosterFaults[e.Fault], i18n.A("row", e.Row), i18n.A("value", e.Value), i18n.A("max", gradebook.MaxRoster))
+}
+
+// UploadRoster previews, replaces or removes the roster. A file with an error changes no student.
 func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
-	sheet, err := h.readRoster(w, r, a)
-	if err == nil || sheet.Question != nil {
-		err = cmp.Or(h.store.SetRoster(r.Context(), a.ID, sheet), err)
+	list, shown, err := h.readRoster(w, r, a)
+	if shown != nil {
+		return h.site.Render(w, r, shown.status(), rosterPreviewPage(shown))
+	}
+	if err == nil {
+		err = h.store.SetRoster(r.Context(), a.ID, list)
 	}
 	fault := &gradebook.RosterError{Fault: gradebook.FaultTooLarge}
 	switch {
 	case err == nil:
 		return h.redirect(w, r, resultsPath(r))
 	case errors.As(err, &fault), errors.As(err, new(*http.MaxBytesError)), errors.Is(err, records.ErrTooLarge):
-		text := httpx.Printer(r).T(rosterFaults[fault.Fault], i18n.A("row", fault.Row), i18n.A("value", fault.Value), i18n.A("max", gradebook.MaxRoster))
-		return h.renderResults(w, r, a, ui.FormError{Field: "roster", Text: text})
+		return h.renderResults(w, r, a, ui.FormError{Field: "roster", Text: faultText(httpx.Printer(r), fault)})
 	}
 	return err
 }
 
-func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) (gradebook.Sheet, error) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxRosterUpload)
-	file, _, noFile := r.FormFile("roster")
-	if noFile == nil {
-		defer file.Close()
-	}
+// readRoster returns either the roster to store, or a preview that the teacher has yet to confirm.
+func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) (none assignment.ClassList, _ *preview, _ error) {
+	raw, err := rosterFile(w, r)
 	if r.PostFormValue("remove") != "" {
-		return gradebook.Sheet{}, nil
+		return none, nil, nil
 	}
-	previous, err := h.store.Sheet(r.Context(), a.ID)
+	if err != nil {
+		return none, nil, err
+	}
+	previous, err := h.store.Roster(r.Context(), a.ID)
 	if err != nil && !errors.Is(err, records.ErrDamaged) {
-		return gradebook.Sheet{}, err
+		return none, nil, err
 	}
 	ctx := budget.With(r.Context(), budget.Request)
 	defer budget.From(ctx).AcquireIfLong(h.parsing)()
-	if noFile != nil && r.PostForm.Has("column") {
-		return answer(ctx, a, previous, r.PostForm["column"])
+	if r.PostForm.Get("preview") == "" {
+		list, err := readUnreviewed(ctx, raw, a, previous, r.PostForm["column"])
+		return list, nil, err
 	}
-	if noFile != nil {
-		return gradebook.Sheet{}, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, noFile)
-	}
-	raw, err := io.ReadAll(file)
+	shown, err := newPreview(ctx, r, raw, a, previous)
 	if err != nil {
-		return gradebook.Sheet{}, err
+		return none, nil, err
 	}
-	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous)
-	if err != nil { // the previous roster stays in force until a question is answered
-		previous.Question = sheet.Question
-		return previous, err
+	if shown.isConfirmed() {
+		return shown.change.List(), nil, nil
 	}
-	assignment.Roster(sheet.People).KeepStudents(previous.People, a.Students)
-	return sheet, nil
+	return none, shown, nil
 }
 
-// answer applies the teacher's choice of columns. Each value is a candidate's, or empty.
-func answer(ctx context.Context, a *assignment.Assignment, previous gradebook.Sheet, values []string) (gradebook.Sheet, error) {
-	q := previous.Question
-	outdated := &gradebook.RosterError{Fault: faultOutdated}
-	if q == nil {
-		return gradebook.Sheet{}, outdated
+// rosterFile returns the uploaded file, or the one that a preview has sent back.
+func rosterFile(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxRosterUpload)
+	if err := r.ParseForm(); err != nil {
+		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)
 	}
-	if len(q.Rows) == 0 {
-		return gradebook.Sheet{}, &gradebook.RosterError{Fault: faultRename}
+	file, _, err := r.FormFile("roster")
+	switch {
+	case err == nil:
+		defer file.Close()
+		return io.ReadAll(file)
+	case r.PostForm.Has("file"):
+		return unpack(r.PostForm.Get("file"))
+	case r.PostForm.Has("column"):
+		return nil, &gradebook.RosterError{Fault: faultNoFile}
 	}
-	var columns []int
-	for _, value := range values {
-		i := slices.IndexFunc(q.Candidates, func(c gradebook.Candidate) bool { return c.Value() == value })
-		if i >= 0 {
-			columns = append(columns, q.Candidates[i].Column)
-		} else if value != "" {
-			return gradebook.Sheet{}, outdated
-		}
+	return nil, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, err)
+}
+
+// readUnreviewed reads a program's upload. Where the teacher would decide about a student's work, it takes the proposal.
+func readUnreviewed(ctx context.Context, raw []byte, a *assignment.Assignment, previous assignment.ClassList, columns []string) (assignment.ClassList, error) {
+	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.Sheet, columns...)
+	if err != nil {
+		return assignment.ClassList{}, err
 	}
-	sheet, err := previous.Answer(ctx, columns...)
-	// If the answer drops a column of addresses, they weren't the students' own, so nobody stays in a row because of one.
-	students := slices.DeleteFunc(slices.Clone(a.Students), func(s assignment.Student) bool {
-		return slices.ContainsFunc(previous.People, func(p gradebook.Person) bool { return p.Email == s.Identifier })
-	})
-	assignment.Roster(sheet.People).KeepStudents(previous.People, students)
-	return sheet, err
+	return assignment.CompareRosters(previous, sheet, a.Students).List(), nil
 }

@@ -55,11 +55,17 @@ func (b *BackLinks) taught(r *http.Request, controlled *session.Session) (*ui.Cl
 	if code == "" {
 		return nil, err
 	}
-	link := &ui.ClassWay{Page: httpx.TeacherPath(cookie.Value), Code: code, Teaches: true}
+	link := &ui.ClassWay{Page: httpx.TeacherPath(cookie.Value), Code: code, Teaches: true, Unattended: b.isUnattended(code)}
 	if controlled != nil && controlled.ID() != current && b.school.Follower(controlled) == nil {
 		link.Bring = controlled.ID()
 	}
 	return link, nil
+}
+
+// isUnattended reports whether no student is connected to a class of this replica.
+func (b *BackLinks) isUnattended(code string) bool {
+	c := b.school.FindActive(code)
+	return c == nil || !c.HasConnectedStudents()
 }
 
 // followed bypasses the limit on wrong codes, because anyone with a student's token already knows the code.

@@ -18,7 +18,8 @@ import (
 
 // remoteClass is the response to such a call. Code is empty if there is no class.
 type remoteClass struct {
-	Code string `json:"code"`
+	Code       string `json:"code"`
+	Unattended bool   `json:"unattended,omitempty"`
 }
 
 // ServeTaught tells another replica the code of a teacher's class.
@@ -27,7 +28,7 @@ func (b *BackLinks) ServeTaught(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return httpx.JSON(w, http.StatusOK, remoteClass{code})
+	return httpx.JSON(w, http.StatusOK, remoteClass{code, b.isUnattended(code)})
 }
 
 // ServeFollowed tells another replica whether a student belongs to a class in progress.
@@ -52,27 +53,27 @@ func (b *BackLinks) remoteOwner(name string) string {
 	return b.replicas.RemoteOwner(name)
 }
 
-// remoteCode asks another replica for a class code. It returns "" if there is no such class.
-func (b *BackLinks) remoteCode(r *http.Request, replica, path string) (string, error) {
+// ask asks another replica about a class.
+func (b *BackLinks) ask(r *http.Request, replica, path string) (remoteClass, error) {
 	response, err := b.replicas.Call(r.Context(), replica, http.MethodGet, path)
 	if err != nil {
-		return "", err
+		return remoteClass{}, err
 	}
 	defer response.Body.Close()
 	var class remoteClass
 	if err := json.NewDecoder(response.Body).Decode(&class); err != nil {
-		return "", fmt.Errorf("%w: %w", forward.ErrOwnerGone, err)
+		return remoteClass{}, fmt.Errorf("%w: %w", forward.ErrOwnerGone, err)
 	}
-	return class.Code, nil
+	return class, nil
 }
 
 // taughtRemotely returns the link to a teacher's class on another replica, or nil.
 func (b *BackLinks) taughtRemotely(r *http.Request, teacher, replica string, controlled *session.Session) (*ui.ClassWay, error) {
-	code, err := b.remoteCode(r, replica, "/taught/"+teacher)
-	if code == "" {
+	class, err := b.ask(r, replica, "/taught/"+teacher)
+	if class.Code == "" {
 		return nil, err
 	}
-	link := &ui.ClassWay{Page: httpx.TeacherPath(teacher), Code: code, Teaches: true}
+	link := &ui.ClassWay{Page: httpx.TeacherPath(teacher), Code: class.Code, Teaches: true, Unattended: class.Unattended}
 	if controlled != nil {
 		link.Bring = controlled.ID()
 	}
@@ -82,11 +83,11 @@ func (b *BackLinks) taughtRemotely(r *http.Request, teacher, replica string, con
 // followedRemotely returns the link to a student's class on another replica. It returns nil if there is no such class
 // or the replica doesn't respond.
 func (b *BackLinks) followedRemotely(r *http.Request, code, token, replica string) *ui.ClassWay {
-	code, _ = b.remoteCode(r, replica, "/followed/"+url.PathEscape(code)+"/"+url.PathEscape(token))
-	if code == "" {
+	class, _ := b.ask(r, replica, "/followed/"+url.PathEscape(code)+"/"+url.PathEscape(token))
+	if class.Code == "" {
 		return nil
 	}
-	return &ui.ClassWay{Page: "/class/" + code, Code: code}
+	return &ui.ClassWay{Page: "/class/" + class.Code, Code: class.Code}
 }
 
 // endRemotely ends a teacher's class on another replica.

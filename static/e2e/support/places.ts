@@ -121,12 +121,6 @@ export class Samples {
       await this.#post(`/teach/${key}/do`, { do: "dismiss" });
       return key;
     },
-    undecided: async () => {
-      const { url } = await this.#post("/assignments", new URLSearchParams("title=Week 2&lesson=election"));
-      const body = new FormData();
-      body.set("roster", new Blob(["Name,Email,UID,Phone\nAnn,ann@example.edu,905-123-401,555-0101\n"]), "roster.csv");
-      return (await this.#post(`${url}/roster`, body)).url;
-    },
     results: async () =>
       (await this.#post("/assignments", new URLSearchParams("title=Week 1&lesson=election&lesson=one-vote"))).url,
     assignment: () => this.#find("{results}", /id="student-link"[^>]* value="[^"]*\/a\/([^"?]*)/),
@@ -156,6 +150,11 @@ function raise(intent: Intent): (v: Visit) => Promise<void> {
 
 function click(selector: string): (v: Visit) => Promise<void> {
   return (v) => v.page.locator(`${selector}:visible`).first().click();
+}
+
+function chooseRoster(v: Visit): Promise<void> {
+  const buffer = Buffer.from("Name,Email,UID,Phone\nStudent One,one@example.edu,905-123-401,555-0101\n");
+  return v.page.locator('[name="roster"]').setInputFiles({ name: "roster.csv", mimeType: "text/csv", buffer });
 }
 
 function steps(...all: readonly ((v: Visit) => Promise<unknown>)[]): (v: Visit) => Promise<void> {
@@ -265,7 +264,11 @@ export const places: readonly Place[] = [
     open: steps(click("#prepared summary"), click('.taught [href^="#forget"]'), shows("dialog[open]")),
     ...modal,
   },
-  { name: "roster with an open question", route: "{undecided}", open: click('a[href="#roster-columns"]') },
+  {
+    name: "preview of a roster",
+    route: "{results}",
+    open: steps(click("#roster summary"), chooseRoster, click("#roster button"), shows("#roster-preview"), (v) => v.page.waitForLoadState()),
+  },
   {
     name: "dialog client, workload",
     route: cluster,
