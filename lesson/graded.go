@@ -8,3 +8,6 @@ func (l *Lesson) IsTask(s *Step) bool { return l.Trace == nil && l.isUnaided(s) 
 func (l *Lesson) IsQuiz(s *Step) bool {
 	return s.RightAnswer() != nil && s.Experiment == nil && l.Trace == nil && l.IsOwn()
 }
+
+// HasFormerGoals reports whether Replay also accepts a former condition for one of the step's goals.
+func (s *Step) HasFormerGoals() bool { return len(s.formerGoals) > 0 }

@@ -1,0 +1,100 @@
+package learner
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/rubric"
+	"raftplayground/lesson"
+)
+
+// Earlier releases could overlook a goal after a rewind. If the learner then reached a later goal of the step, the run
+// that was stored for it proves the overlooked goal too.
+
+// MayLackCredit reports whether Recheck could find anything in a lesson. An outline, as from Each, is enough.
+func (r *Record) MayLackCredit(l *lesson.Lesson) bool {
+	return slices.ContainsFunc(l.Steps, func(step *lesson.Step) bool { return r.mayLackCredit(l, step) })
+}
+
+func (r *Record) mayLackCredit(l *lesson.Lesson, step *lesson.Step) bool {
+	// A replay also accepts a goal's former condition, which the learner's task may have been right to reject.
+	if l.IsTask(step) && step.HasFormerGoals() {
+		return false
+	}
+	t := r.TallyStep(l.Name, rubric.OfStep(step), time.Time{})
+	return len(r.step(l.Name, step.ID).Goals) > 0 && t.Reached < t.Total
+}
+
+// Recheck replays a learner's stored runs in the unfinished steps of a lesson, and credits the goals that they reach
+// but the record lacks. Such a goal counts from the time when its run was saved. It returns how many there were.
+func (s *Store) Recheck(ctx context.Context, id ID, l *lesson.Lesson) (credited int, err error) {
+	value, err := s.load(ctx, id)
+	if err != nil {
+		return 0, err
+	}
+	runs, err := s.runsWithUncreditedGoals(ctx, &value.Record, l)
+	if err != nil || len(runs) == 0 {
+		return 0, err
+	}
+	_, err = s.update(ctx, id, nil, func(v *stored) error {
+		credited = 0
+		for _, run := range runs {
+			work := v.editLesson(l.Name).editStep(run.Step)
+			before := len(work.Goals)
+			for _, goal := range run.Goals {
+				work.reach(goal, run.saved)
+			}
+			work.addRun(run.Run)
+			credited += len(work.Goals) - before
+		}
+		return nil
+	})
+	return credited, err
+}
+
+// A recheckedRun is a stored run with all the goals that it reaches.
+type recheckedRun struct {
+	Run
+	saved time.Time
+}
+
+func (s *Store) runsWithUncreditedGoals(ctx context.Context, r *Record, l *lesson.Lesson) ([]recheckedRun, error) {
+	release, err := s.Slots.AcquireWithin(ctx, slotTimeout)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	var runs []recheckedRun
+	for _, step := range l.Steps {
+		if !r.mayLackCredit(l, step) {
+			continue
+		}
+		work := r.step(l.Name, step.ID)
+		for _, run := range work.Runs {
+			found, err := replay(budget.With(ctx, budget.Request), r.Variant(l), run)
+			// Stars are withheld from a learner who watched the solution, which a run doesn't show.
+			uncredited := slices.DeleteFunc(found, func(goal string) bool { return work.has(goal) || isStar(goal) })
+			if err != nil || len(uncredited) == 0 { // the lesson may have changed since the run
+				continue
+			}
+			saved := work.savedAt(run)
+			run.Goals = slices.Concat(run.Goals, uncredited)
+			runs = append(runs, recheckedRun{run, saved})
+		}
+	}
+	return runs, ctx.Err()
+}
+
+func isStar(goal string) bool { return goal == lesson.StarGoal(2) || goal == lesson.StarGoal(3) }
+
+// savedAt returns when a run was stored. That was when the last of its goals was new.
+func (s *Step) savedAt(run Run) (at time.Time) {
+	for _, goal := range run.Goals {
+		if s.Goals[goal].After(at) {
+			at = s.Goals[goal]
+		}
+	}
+	return at
+}
