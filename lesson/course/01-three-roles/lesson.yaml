@@ -1,6 +1,6 @@
 version: 2
 part: elections
-keywords: [states, redirect, strong leader, 状态, 重定向, 强领导者]
+keywords: [states, redirect, strong leader, 状态, 成员身份, 重定向, 强领导者]
 faq:
   - en: What are the roles or states of a server, and how do they change?
     zh: 节点有哪几种角色（状态），如何转换？
