@@ -10,6 +10,7 @@ import (
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/session/persist"
+	"raftplayground/session/timeline"
 )
 
 type guidedState struct {
@@ -85,6 +86,23 @@ func TestRunPausesAtTheNextGoal(t *testing.T) {
 		got := runFor(t, s, 15*time.Second)
 		if got.State.Now != expected || expected >= 2400000 || !slices.Equal(got.Lesson.Here, []string{"two-down", "new-leader"}) {
 			t.Errorf("the run was to pause at %d µs, and ended as %+v", expected, got)
+		}
+	})
+}
+
+func TestProgressSaysWhenTheMovesAndTheLastGoalWere(t *testing.T) {
+	inPlayer(t, func(t *testing.T, s *Session) {
+		mustDo(t, s, `{"do":"crash","server":"S1"}`)
+		mustDo(t, s, `{"do":"seek","at":400500}`)
+		mustDo(t, s, `{"do":"crash","server":"S2"}`)
+		got := guidedStateOf(t, s).Lesson
+		twoDown := timeline.Position{At: 400500, Actions: 2}
+		if !slices.Equal(got.ActionTimes, []raft.Micros{400000, 400500}) || got.LastGoal == nil || *got.LastGoal != twoDown {
+			t.Errorf("moves at %v, and the last goal at %v", got.ActionTimes, got.LastGoal)
+		}
+		mustDo(t, s, `{"do":"stepBack"}`)
+		if got := guidedStateOf(t, s).Lesson; len(got.ActionTimes) != 1 || got.LastGoal != nil {
+			t.Errorf("one step back, moves at %v, and the last goal at %v", got.ActionTimes, got.LastGoal)
 		}
 	})
 }

@@ -167,6 +167,26 @@ test("a goal that is out of reach is reported at once, and Try again restores th
   assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
 });
 
+test("a task says that time is stopped, and keeps its moves across reloads and a look at another step", async (stage) => {
+  const { v, learner } = await open(stage, "one-leader", "survive");
+  const { step } = await learner.playUntil("task");
+  const run = learner.card.locator("footer .press", { hasText: words("ui.player.run.stopped") });
+  assert.match((await run.getAttribute("class")) ?? "", /quiet/);
+  await v.choose("S1", "ui.menu.crash");
+  await run.and(learner.card.locator(".main")).waitFor();
+
+  const steps = await learner.card.locator(".steps i").count();
+  await v.page.reload();
+  assert.notEqual((await learner.openStep(1)).step, step);
+  await v.page.reload();
+  await learner.openStep(steps - 1);
+  await learner.sees("task", step);
+  await v.server("S1", '[data-status="crashed"]').waitFor();
+  await v.choose("S2", "ui.menu.crash");
+  await learner.card.locator("[data-tool=skip]").click(); // the second move has started the clock
+  await learner.sees("result", step);
+});
+
 test("a run that reaches nothing ends by itself, and the task says what is left", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "survive");
   await learner.playUntil("task");
@@ -190,6 +210,7 @@ test("a task offers the options that the course explains, and shows one for as l
   assert.equal(await items.count(), 2, "leases need CheckQuorum first");
   await items.first().tap();
   await learner.card.getByText("PreVote: on").waitFor();
+  await learner.card.locator("h2 .score").waitFor(); // the move is counted a frame after its event
   await learner.use("back");
   await learner.card.locator(".in-force").waitFor({ state: "detached" });
 });

@@ -65,6 +65,12 @@ export class Announcer {
     this.#announced = "";
   }
 
+  /** Call it on returning to a session. Its card may be from before a reload, when this page had another name. */
+  rejoin(): void {
+    this.#hasSent = false;
+    this.takeOver();
+  }
+
   takeOver(): void {
     this.#isPassive = false;
     this.reset();

@@ -46,6 +46,7 @@ class Session {
   /** What the connection loses of each of the next commands. */
   losses: ("command" | "reply" | undefined)[] = [];
   #crashed: string[] = [];
+  readonly #crashTimes: number[] = [];
   #at = 0;
   #until: number | undefined;
 
@@ -92,6 +93,8 @@ class Session {
       playing: until !== undefined,
       until,
       here,
+      actionTimes: this.#crashed.map((_, i) => this.#crashTimes[i] ?? 0),
+      lastGoal: here.length > 0 ? { at: 300, actions: this.#crashed.length } : undefined,
       reached: here,
       missed,
     };
@@ -111,6 +114,7 @@ class Session {
 
   /** The learner acts on the cluster itself. */
   move(server: string): Promise<string> {
+    this.#crashTimes[this.#crashed.length] = this.#at;
     this.#crashed.push(server);
     this.play.update();
     return this.press();

@@ -76,16 +76,30 @@ export async function openStep(
   const response = await (canRetry ? request : request?.catch(() => undefined));
   if (response?.ok === true) {
     const target = new URL(response.headers.get("Location") ?? "", response.url);
-    if (sameKindOfPage(target.pathname, address(here()))) {
-      history.replaceState(history.state, "", target.pathname + location.search + startedBy);
-      const session = here().replace(/^\/embed(?=\/s\/)/, "");
-      document.querySelector("a.whole")?.setAttribute("href", address(session));
-      return `${session}/stream`;
-    }
+    if (sameKindOfPage(target.pathname, address(here()))) return showSession(target.pathname);
     location.replace(target);
   } else if (embedded) location.replace(url);
   else post(url, fields); // the server's error page says what went wrong
   return undefined;
+}
+
+/** Like openStep, but returns to the step's earlier session. It resolves to undefined if that can't be reached. */
+export async function reopenStep(path: string): Promise<string | undefined> {
+  const response = await fetch(address(`${sessionOf(path)}/branches`)).catch(() => undefined);
+  return response?.ok === true ? showSession(address(path)) : undefined;
+}
+
+/** Makes a session's URL the page's, and returns its stream. */
+function showSession(pathname: string): string {
+  history.replaceState(history.state, "", pathname + location.search + startedBy);
+  const session = sessionOf(here());
+  document.querySelector("a.whole")?.setAttribute("href", address(session));
+  return `${session}/stream`;
+}
+
+/** The path of the session that a page or an embed shows. */
+export function sessionOf(page: string): string {
+  return page.replace(/^\/embed(?=\/s\/)/, "");
 }
 
 /** Whether two paths differ in nothing but their last part, the session's id. */
