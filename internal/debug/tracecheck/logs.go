@@ -226,6 +226,7 @@ type account struct {
 	Finding  *struct {
 		Statement
 		Group string
+		Tally *Statement
 	}
 	Next    *Statement
 	Aliases []struct {
@@ -289,8 +290,9 @@ func (a *account) describe() *Report {
 	if f := a.Finding; f != nil {
 		f.describe(f.Group, names)
 		a.Headline.Message = f.Message
-		if n, _ := a.Headline.Fields["n"].(float64); n > 1 {
-			a.Headline.Message = sentence(logKeys+"headline.including", map[string]any{"n": n, "text": f.Message})
+		if f.Tally != nil {
+			f.Tally.Fields["text"] = f.Message
+			a.Headline.Message = sentence(logKeys+"headline."+f.Tally.Code, f.Tally.Fields)
 		}
 	}
 	if a.Next != nil {

@@ -113,6 +113,7 @@ export type Note =
   | "lastHeard";
 
 export type Limit =
+  | "unconnected"
   | "electionsOnly"
   | "noLineForKill"
   | "clocks"
@@ -207,7 +208,11 @@ export type ClusterAccount = {
   readonly lines: readonly Line[];
 };
 
-export type MainFinding = Phrase<Cause | Warning> & { readonly group: "cause" | "warning" };
+export type MainFinding = Phrase<Cause | Warning> & {
+  readonly group: "cause" | "warning";
+  /** With several leader changes: the sentence around the finding, which says how many share its cause. */
+  readonly tally?: Phrase<"including" | "several" | "all">;
+};
 
 export type Alias = Phrase<"only" | "some" | "file" | "section" | "line"> & { readonly label: string };
 
@@ -216,7 +221,7 @@ export type Account = {
   readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
   /** The statements about the end of the logs that open the report. */
   readonly opening: readonly Phrase<Ending>[];
-  /** It replaces the headline, or follows the count of several leader changes. */
+  /** It replaces the headline. */
   readonly finding: MainFinding | null;
   /** Which log to fetch, if these don't settle the cause. */
   readonly next: Phrase<"servers" | "leader" | "host" | "whole" | "format"> | null;

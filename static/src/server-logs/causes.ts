@@ -101,8 +101,8 @@ function transfer({ previous, next, own, exit, campaign, end, start }: Scene): V
   // Only a leader can transfer leadership, and it needn't be the last one that the logs name.
   const isDirect = previous?.entry.fact?.kind === "leader" || (previous?.term ?? Number.NaN) + 1 === next.term;
   if (!isDirect) return ["likelyTransfer", [candidacy], { peer: next.leader.name, from: "" }];
-  if (stopping !== undefined) return ["shutdownTransfer", [stopping, candidacy]];
-  return ["likelyTransfer", [candidacy, exit], { peer: next.leader.name }];
+  // A shutdown that the leader logged counts for more than a timeout that nobody did.
+  return stopping === undefined ? ["likelyTransfer", [candidacy, exit], { peer: next.leader.name }] : undefined;
 }
 
 /** stall looks for a warning about the old leader that covers the start of the change. It is logged afterward. */
@@ -259,7 +259,8 @@ function unexplained({ previous, next, exit, recent, campaign }: Scene): Verdict
     if (next?.earlier) return ["alreadyLeader", []];
     const started = recent.filter(is("start")).filter(({ server }) => server === next?.entry.server);
     const begun = started.at(-1) ?? campaign.filter(is("start")).at(-1);
-    if (begun !== undefined && next !== undefined) return ["startup", [begun, first]];
+    if (begun !== undefined && next !== undefined)
+      return ["startup", [begun, first], { peer: begun.server?.name ?? "" }];
     if (first?.fact?.kind === "timeout") return ["noLeader", [first], { peer: first.server?.name ?? "" }];
   }
   if (first?.event !== undefined) return ["campaign", [first, exit], { peer: first.server?.name ?? "" }];

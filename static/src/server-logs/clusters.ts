@@ -1,5 +1,6 @@
 // Groups the lines of all files into servers, and the servers into clusters.
 
+import { connectedGroups } from "./connections";
 import type { Entry, Family, Server } from "./fact";
 import { productOf } from "./hashicorp";
 import { Names } from "./names";
@@ -165,34 +166,13 @@ function clusterIdOf(servers: readonly Server[]): string | undefined {
  * `isIdentified` is false for a server that another log may know by another name.
  */
 function split(servers: readonly Server[], isIdentified: (server: Server) => boolean): Server[][] {
-  const parents = new Map<unknown, unknown>();
-  const rootOf = (item: unknown): unknown => {
-    let root = item;
-    while (parents.has(root)) root = parents.get(root);
-    return root;
-  };
-  const join = (a: unknown, b: unknown): void => {
-    if (rootOf(a) !== rootOf(b)) parents.set(rootOf(b), rootOf(a));
-  };
-  const byId = new Map(servers.map((server) => [server.id, server]));
-  const established = new Set<Server>();
-  for (const server of servers) {
-    for (const peer of new Set(server.entries.map((entry) => entry.peer))) join(server, peer ?? server);
-    for (const { fact, leader } of server.entries) {
-      if (fact === undefined) continue;
-      if (leader !== undefined) join(server, leader);
-      if (fact.cluster !== undefined) join(server, fact.cluster);
-      if (fact.kind === "start") for (const { id = "" } of fact.members ?? []) join(server, byId.get(id) ?? server);
-      if (fact.cluster !== undefined || (fact.complete && fact.members?.length)) established.add(server);
-    }
-  }
-  const groups = new Map<unknown, Server[]>();
-  for (const server of servers) groups.set(rootOf(server), [...(groups.get(rootOf(server)) ?? []), server]);
+  const isEstablished = ({ fact }: Entry): boolean =>
+    fact?.cluster !== undefined || Boolean(fact?.complete && fact.members?.length);
   const isCluster = (group: readonly Server[]): boolean =>
     group.some(({ entries }) => entries.length > 0) &&
     (group.filter((server) => !server.anonymous && isIdentified(server)).length >= 3 ||
-      group.some((server) => established.has(server)));
-  const clusters = [...groups.values()].filter(isCluster);
+      group.some(({ entries }) => entries.some(isEstablished)));
+  const clusters = connectedGroups(servers).filter(isCluster);
   const others = new Set(clusters.slice(1).flat());
   return [servers.filter((server) => !others.has(server)), ...clusters.slice(1)];
 }

@@ -1,5 +1,6 @@
 // Finds the leaders of a cluster: from their own logs if possible, and otherwise from what other servers say.
 
+import { mayBeSame } from "./connections";
 import type { Entry, Server } from "./fact";
 
 export type Election = {
@@ -144,6 +145,8 @@ function addIncumbent(elections: Election[], facts: readonly Entry[], servers: r
     const leader = isOwn ? server : fact?.former && servers.find(({ id }) => id === fact.former);
     if (!leader) continue;
     if (first?.earlier && first.leader === leader) return;
+    // The leader that another server misses may be this very one, whose own log says more.
+    if (first?.earlier && mayBeSame(first.leader, leader)) elections.shift();
     elections.unshift({ leader, term: undefined, entry, earlier: true });
     return;
   }

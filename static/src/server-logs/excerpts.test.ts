@@ -34,7 +34,9 @@ function excerpt(logs: readonly Line[][], start: number, seconds: number): strin
   );
 }
 
-for (const name of readdirSync(folder).filter((entry) => !entry.includes("."))) {
+const samples = readdirSync(folder).filter((entry) => !entry.includes("."));
+
+for (const name of samples) {
   test(`every excerpt of ${name} is one cluster, with no unknown time`, (t) => {
     const logs = sample(name).map(timedLines);
     const times = logs.flat().map(({ second }) => second);
@@ -54,6 +56,45 @@ for (const name of readdirSync(folder).filter((entry) => !entry.includes("."))) 
     assert.deepEqual(faults, []);
   });
 }
+
+/** renamed turns a log into that of another cluster, with its own names, IDs and addresses. */
+function renamed(log: string): string {
+  return log
+    .replace(/\b(infra|consul|nomad|vault|m)(\d)\b/g, "$1b$2")
+    .replace(/\b[0-9a-f]{14,16}\b|\b[0-9a-f]{8}(?=-)/g, (id) => [...id].reverse().join(""))
+    .replaceAll("127.0.0.", "127.0.1.");
+}
+
+test("excerpts of two clusters never share a leader change, and the report keeps them apart or says it can't", (t) => {
+  const windowsOf = (logs: readonly string[]): string[][] => {
+    const lines = logs.map(timedLines);
+    const seconds = [...new Set(lines.flat().map(({ second }) => second))];
+    return seconds.map((start) => excerpt(lines, start, 10)).filter((texts) => story(read(...texts)).length > 0);
+  };
+  const firsts = samples.flatMap((name) => windowsOf(sample(name)));
+  const seconds = samples.flatMap((name) => windowsOf(sample(name).map(renamed)));
+  // Each sample has three files.
+  const clusterOf = ({ file }: { readonly file: string }): boolean => Number.parseInt(file, 10) > 3;
+  const stride = isShort ? 997 : 101;
+  let pairs = 0;
+  for (let i = 0; i < firsts.length * seconds.length; i += stride) {
+    const texts = [...(firsts[i % firsts.length] ?? []), ...(seconds[Math.floor(i / firsts.length)] ?? [])];
+    const account = read(...texts);
+    const where = `pair ${i}: ${story(account).join(", ")}`;
+    for (const { changes, lines, limits } of account?.clusters ?? []) {
+      const sides = new Map(lines.map((line) => [line.server, clusterOf(line)]));
+      for (const { from, to, evidence } of changes) {
+        const involved = [sides.get(from ?? ""), sides.get(to ?? ""), ...evidence.map(clusterOf)];
+        assert.ok(!(involved.includes(true) && involved.includes(false)), where);
+      }
+      const isMix = new Set(sides.values()).size > 1;
+      assert.ok(!isMix || limits[0]?.code === "unconnected", where);
+    }
+    pairs++;
+  }
+  t.diagnostic(`${pairs} pairs`);
+  assert.ok(pairs > 10);
+});
 
 test("a leader's name and its address are one server", () => {
   const account = read(...excerpt(sample("consul-text").map(timedLines), secondOf("02:46:25") ?? 0, 10));
@@ -76,10 +117,37 @@ test("a restart without a time is known by its line", () => {
 
 test("the cause of one leader change isn't given for all", () => {
   assert.match(history(read(...sample("etcd-json"))), /6 leader changes\. In one of them: A disk sync/);
+  assert.match(
+    history(read(...sample("etcd-text"))),
+    /8 leader changes, and 2 of them were like this one: .* higher term/,
+  );
+  const round = [
+    "[INFO]  storage.raft: entering leader state",
+    "[WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
+    "[INFO]  storage.raft: entering follower state",
+  ];
+  const flapping = timed(...round.slice(1), ...round, ...round);
+  assert.match(history(flapping), /3 leader changes, all like this one: This server lost contact with a majority/);
 });
 
 const timed = (...lines: string[]): Account | undefined =>
   read(lines.map((line, i) => `2026-01-01T10:00:${10 + i}.000Z ${line}\n`).join(""));
+
+test("a log without a name doesn't hand leadership to a server that it may belong to", () => {
+  const at = (second: number, text: string): string =>
+    `2026-01-01T10:00:${second}.000Z [WARN]  storage.raft: ${text}\n`;
+  const loses = (second: number, leader: string): string =>
+    at(second, `heartbeat timeout reached, starting election: last-leader-addr=${leader}:8201`);
+  const misses = (peer: string): string => at(10, `failed to heartbeat to: peer=${peer}:8201`);
+  const titles = (...logs: string[]): string[] =>
+    read(...logs)?.clusters[0]?.changes.map(({ title }) => `${title.code} ${Object.values(title.fields)}`) ?? [];
+  const stepsDown = misses("kv1") + at(11, "failed to contact quorum of nodes, stepping down");
+  const follower = loses(15, "kv3") + at(16, "failed to make requestVote RPC: target=kv1:8201");
+  assert.deepEqual(titles(stepsDown, follower), ["lost 1.log"]);
+  const wins = misses("kv1") + at(20, "entering leader state");
+  assert.deepEqual(titles(wins, follower), ["first 1.log"]);
+  assert.deepEqual(titles(misses("kv3") + wins, follower), ["replaced kv3:8201,1.log"]);
+});
 
 test("an election answers an earlier complaint that there is no leader", () => {
   const account = timed(

@@ -131,12 +131,15 @@ for (const [name, expected] of Object.entries(stories)) {
     const vague = ["timeout", "unknown", "silent", "noLeader", "alreadyLeader", "transfer", "likelyTransfer"];
     /** What another server sees, and the causes that really look like that. */
     const symptoms: Record<string, readonly string[]> = {
+      shutdown: ["shutdownTransfer"],
       down: ["restart", "shutdown"],
       disconnected: ["restart", "shutdown", "quorumLost"],
       unreachable: ["unaware", "slowDisk", "quorumLost"],
       lateLeader: ["unaware", "slowDisk", "quorumLost"],
     };
     const truth = new Map(withoutNames(expected).map((line) => line.split(" ") as [string, string]));
+    // Vault transferred its leadership as it stopped, which its whole logs don't show either.
+    if (name === "vault-text") truth.set("7", "shutdownTransfer");
     const parts = (log: string): string[] => {
       const lines = linesOf(log);
       const third = Math.floor(lines.length / 3);
@@ -236,6 +239,7 @@ test("different clusters are kept apart", () => {
 const etcd = (second: number, msg: string, more = {}): string =>
   `${JSON.stringify({ level: "info", ts: 1766340000 + second, msg, ...more })}\n`;
 const leads = etcd(0, "a1 became leader at term 4");
+const follows = etcd(0.1, "raft.node: b2 elected leader a1 at term 4");
 const takesOver = etcd(20, "b2 is starting a new election at term 4") + etcd(20.1, "b2 became leader at term 5");
 
 test("causes that the samples don't have", () => {
@@ -252,10 +256,12 @@ test("causes that the samples don't have", () => {
     [etcd(15, "a1 [term 4] starts to transfer leadership to b2"), "silent"],
     [etcd(500, "received signal; shutting down"), "timeout"],
   ];
-  for (const [old, cause] of cases) assert.equal(story(read(leads + old, takesOver))[1], `a1>b2 5 ${cause}`, old);
+  for (const [old, cause] of cases)
+    assert.equal(story(read(leads + old, follows + takesOver))[1], `a1>b2 5 ${cause}`, old);
 
   const journal = [
     "Dec 31 23:59:50 one etcd[5]: a1 became leader at term 4",
+    "Dec 31 23:59:50 two etcd[5]: raft.node: b2 elected leader a1 at term 4",
     "Dec 31 23:59:59 one systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL",
     "Jan  1 00:00:01 two etcd[5]: b2 became leader at term 5",
   ];
@@ -265,7 +271,7 @@ test("causes that the samples don't have", () => {
 test("a slow follower's warning is cited, and a campaign that the leader survived is no change", () => {
   const follower = etcd(1, "b2 became follower at term 4") + etcd(12, "slow fdatasync", { took: "4s" });
   const stepsDown = etcd(10, "a1 stepped down to follower since quorum is not active");
-  const change = read(leads + stepsDown, follower + takesOver)?.clusters[0]?.changes[1];
+  const change = read(leads + stepsDown, follows + follower + takesOver)?.clusters[0]?.changes[1];
   assert.equal(change?.cause.code, "quorumLost");
   assert.deepEqual(change.notes, [{ code: "warnings", fields: { n: 1, server: "b2" } }]);
 
@@ -313,7 +319,7 @@ test("two leaders in a term are a finding, unless something else explains them",
   assert.equal(read(leads, etcd(9000, "b2 became leader at term 4"))?.outcome, "clean");
   const groups = etcd(0, "[r1] a1 became leader at term 4") + etcd(1, "[r2] b2 became leader at term 4");
   assert.equal(read(groups)?.outcome, "clean");
-  const rebuilt = read(leads, etcd(2, "starting local member") + rival);
+  const rebuilt = read(leads, follows + etcd(2, "starting local member") + rival);
   assert.deepEqual([rebuilt?.outcome, story(rebuilt)[1]], ["clean", "a1>b2 4 rebuilt"]);
 });
 

@@ -6,6 +6,7 @@ import { explain } from "./causes";
 import { alignClocks, fillTerms, interleave } from "./clocks";
 import type { Cluster } from "./clusters";
 import { clustersOf } from "./clusters";
+import { connectedGroups, mayBeSame } from "./connections";
 import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, fillWins, rivalsOf } from "./elections";
@@ -113,15 +114,16 @@ export class Importer {
       fillWins(server);
       fillTerms(server);
     }
-    const shifts = alignClocks(servers);
+    // Terms, leaders and causes carry over only between servers that the lines connect.
+    const groups = connectedGroups(servers).filter((group) => group.some(({ entries }) => entries.length > 0));
+    const shifts = new Map(groups.flatMap((group) => [...alignClocks(group)]));
+    const quoted = new Set<Entry>();
+    const changes = groups.flatMap((group) => this.#changesOf(group, quoted));
+    if (groups.length > 1) changes.sort((a, b) => a.at - b.at);
     const entries = interleave(servers);
     const elections = electionsOf(entries, servers);
     const { statements, silent } = endingOf(entries, ownerless, servers, elections.at(-1));
     const spans = spansOf(entries, servers, elections, silent);
-    const quoted = new Set<Entry>();
-    const changes = [...elections, undefined].flatMap(
-      (next, i) => this.#changeOf(entries, servers, quoted, elections[i - 1], next) ?? [],
-    );
     const recognized = uncovered(entries, changes, quoted).concat(uncovered(ownerless, [], quoted));
     const rankOf = ([name]: readonly [string, unknown]): number =>
       servers.findIndex((server) => server.name === name) + 1 || servers.length + 1;
@@ -156,12 +158,20 @@ export class Importer {
         const time = fields["time"] || `${evidence[0]?.file}:${evidence[0]?.line}`;
         return { ...rest, code, fields: { ...fields, time }, example: exampleOfWarning(code), evidence };
       }),
-      limits: [...excerpt, ...ignored, ...limitsOf(cluster, entries, shifts)],
+      limits: [...unconnected(groups), ...excerpt, ...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
   }
 
-  /** It adds the evidence to `quoted`. */
+  /** It adds the evidence to `quoted`, and numbers the group's lines again. */
+  #changesOf(group: readonly Server[], quoted: Set<Entry>): Change[] {
+    const entries = interleave(group);
+    const elections = electionsOf(entries, group);
+    return [...elections, undefined].flatMap(
+      (next, i) => this.#changeOf(entries, group, quoted, elections[i - 1], next) ?? [],
+    );
+  }
+
   #changeOf(
     entries: readonly Entry[],
     servers: readonly Server[],
@@ -177,6 +187,7 @@ export class Importer {
     for (const entry of evidence) quoted.add(entry);
     const { time, at } = this.#lineOf(next?.entry ?? scene.start);
     const [from, to] = [String(cause.fields["from"]) || null, next?.leader.name ?? null];
+    const isAmbiguous = previous !== undefined && next !== undefined && mayBeSame(previous.leader, next.leader);
     return {
       from,
       to,
@@ -184,7 +195,7 @@ export class Importer {
       time,
       reported: next !== undefined && (next.earlier || next.entry.server !== next.leader),
       at,
-      title: titleOf(from, to),
+      title: titleOf(isAmbiguous ? null : from, to),
       cause,
       certainty: { code: certaintyOf(cause.code), fields: {} },
       example: exampleOf(cause.code),
@@ -241,6 +252,12 @@ function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome"
     return { outcome: "unchecked", headline: { code: "unknownFormat", fields: {} } };
   // Lines that no rule interprets may well name a leader, so finding none proves nothing.
   return { outcome: "unchecked", headline: { code: "summary", fields: {} } };
+}
+
+/** unconnected names one server of each group. */
+function unconnected(groups: readonly (readonly Server[])[]): Phrase<Limit>[] {
+  const servers = groups.map((group) => group.find(({ entries }) => entries.length > 0)?.name ?? "");
+  return servers.length > 1 ? [{ code: "unconnected", fields: { servers } }] : [];
 }
 
 function limitsOf(

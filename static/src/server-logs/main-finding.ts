@@ -61,7 +61,7 @@ export function mainFinding(
   const subject = subjectOf(clusters, hasLeader);
   const silent = clusters.flatMap(({ ending }) => ending).find(({ code }) => code === "silent");
   const host = silent && ({ code: "host", fields: { server: silent.evidence[0]?.server ?? "" } } as const);
-  return { finding: findingOf(subject), next: host ?? nextLog(subject, clusters) };
+  return { finding: findingOf(subject, clusters), next: host ?? nextLog(subject, clusters) };
 }
 
 function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Subject {
@@ -99,9 +99,18 @@ function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Sub
   );
 }
 
-function findingOf(subject: Subject): MainFinding | null {
+function tallyOf({ cause }: Change, clusters: readonly ClusterAccount[]): Pick<MainFinding, "tally"> {
+  const changes = clusters.flatMap((cluster) => cluster.changes).filter(isLeaderChange);
+  const n = changes.length;
+  if (n < 2) return {};
+  const alike = changes.filter((change) => change.cause.code === cause.code).length;
+  const some = alike > 1 ? "several" : "including";
+  return { tally: { code: alike === n ? "all" : some, fields: { n, alike } } };
+}
+
+function findingOf(subject: Subject, clusters: readonly ClusterAccount[]): MainFinding | null {
   if (subject === undefined) return null;
-  if ("cause" in subject) return { group: "cause", ...subject.cause };
+  if ("cause" in subject) return { group: "cause", ...subject.cause, ...tallyOf(subject, clusters) };
   const { code, fields, quote } = subject;
   const hasGap = Object.values(fields).flat().includes("?");
   return {

@@ -145,7 +145,7 @@ test("records that lost their line breaks are read, and so is a log with only fa
 });
 
 test("an export gives the same report in pieces of any size", () => {
-  const lines = [etcd(0, "a1 became leader at term 4"), etcd(9, "b2 became leader at term 5")].reverse();
+  const lines = [etcd(9, "raft.node: a1 elected leader b2 at term 5"), etcd(0, "a1 became leader at term 4")];
   const array = JSON.stringify(lines.map((line) => ({ line, padding: "{".repeat(12_000) })));
   const csv = `time,message\n${lines.map((line) => `,"${line}"\n`).join("")}`;
   for (const text of [array, csv]) {

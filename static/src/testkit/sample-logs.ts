@@ -71,7 +71,7 @@ export const stories: Readonly<Record<string, readonly string[]>> = {
     "vault1>vault3 4 restart",
     "vault3>vault1 5 unaware",
     "vault1>vault2 6 transfer",
-    "vault2>vault3 7 shutdownTransfer",
+    "vault2>vault3 7 shutdown", // no line shows the transfer that came first
     "vault3>vault1 8 quorumLost",
   ],
 };
