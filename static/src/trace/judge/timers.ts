@@ -2,6 +2,7 @@
 
 import type { EventOf, Micros, ServerName } from "../../wire/protocol";
 import type { Told } from "./finding";
+import { showsHandling } from "./handling";
 import type { Watch } from "./watch";
 
 /** Watched is what sets a server's election timer anew by right, and what does not. */
@@ -188,23 +189,28 @@ export const sameTimeouts: Watch = (cluster, court) => {
 };
 
 /** How a leader has been heard: when last, and how long it was between the last times. */
-type Heard = { leader: ServerName; term: number; at: Micros; pauses: [Micros, Micros, Micros]; reset: boolean };
+type Heard = { leader: ServerName; term: number; at: Micros; pauses: [Micros, Micros, Micros]; reset: boolean; handled: boolean };
 
 /** A server takes its leader for dead before the next heartbeat can come (§5.6). */
 export const shortTimeout: Watch = (cluster, court) => {
   const servers = new Map<ServerName, Heard>();
   let times = 0;
   let resetsLogged = false;
+  let repliesLogged = false;
   /** When the first election began. No heartbeat can have delayed it, so it shows how long timeouts really are. */
   let firstTimeout: Micros | undefined;
   return {
     timerSet({ server, timer }) {
       resetsLogged ||= timer === "election";
       const heard = servers.get(server);
-      if (heard !== undefined && timer === "election" && cluster.server(server).appends.awaits(heard.leader)) heard.reset = true;
+      if (heard !== undefined && timer === "election" && cluster.server(server).appends.awaits(heard.leader)) heard.reset = heard.handled = true;
     },
-    sent({ message: { type, to } }, { open = false }) {
-      if (open && type === "AppendEntries") servers.delete(to);
+    sent({ message: { type, from, to } }, told) {
+      if (told.open === true && type === "AppendEntries") servers.delete(to);
+      const heard = servers.get(from);
+      if (heard === undefined || !showsHandling(cluster, told, heard.term)) return;
+      heard.handled = true;
+      repliesLogged = true;
     },
     delivered({ message: id, type, from, to, at }: EventOf<"delivered">, { inferred }) {
       if (inferred) return; // when it came is a guess then
@@ -213,7 +219,7 @@ export const shortTimeout: Watch = (cluster, court) => {
       if (term === undefined) return;
       const heard = servers.get(to);
       if (heard?.leader !== from || heard.term !== term) {
-        servers.set(to, { leader: from, term, at, pauses: [0, 0, 0], reset: false });
+        servers.set(to, { leader: from, term, at, pauses: [0, 0, 0], reset: false, handled: false });
         return;
       }
       const { pauses } = heard;
@@ -221,6 +227,7 @@ export const shortTimeout: Watch = (cluster, court) => {
       pauses[1] = pauses[2];
       pauses[2] = at - heard.at;
       heard.at = at;
+      heard.handled = false;
     },
     timerFired({ server, reason }) {
       if (reason === "forced") servers.delete(server);
@@ -234,6 +241,7 @@ export const shortTimeout: Watch = (cluster, court) => {
       const leader = cluster.server(heard.leader);
       const pause = Math.min(...heard.pauses);
       const waited = at - heard.at;
+      if (repliesLogged && !heard.handled) return;
       if (leader.role !== "leader" || !leader.up || leader.term !== heard.term || waited > pause * 1.2) return;
       // A longer timeout doesn't help a server that ignores heartbeats. One that has outlasted three pauses doesn't time out in half of one,
       // or much sooner than in the first election.

@@ -107,6 +107,24 @@ finds(
   (lab) => lab.elect(0, 1).append(0, 1).cut(0).wait(400).elect(2, 2).wait(20).elect(1, 3),
   "needlessElection < voteLeavesTimer",
 );
+/** S0's next request arrives at S1, whose handler runs only after S1 has started an election. */
+const handledLate: Run = (lab) => {
+  lab.say(0, { send: { type: "AppendEntries", to: 1, id: 7, term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [] } });
+  lab.say(1, { receive: { type: "AppendEntries", from: 0, id: 7 } }).wait(20);
+  lab.say(1, { role: "candidate", term: 2, votedFor: 1 });
+  lab.say(1, { send: { type: "AppendEntriesReply", to: 0, id: 7, term: 2, success: false } });
+  lab.elect(1, 2).append(1, 2);
+};
+finds(
+  "a heartbeat that wasn't handled yet doesn't hide a vote that left the timer running",
+  "no",
+  (lab) => handledLate(lab.elect(0, 1)),
+  "needlessElection < voteLeavesTimer",
+);
+finds("a heartbeat that wasn't handled yet isn't blamed", "no", (lab) => {
+  beats(100)(lab.elect(0, 1));
+  handledLate(lab.wait(300));
+});
 finds(
   "the leader waits for a disconnected server",
   noAgreement,

@@ -46,7 +46,8 @@ export function whyRejected(cluster: Cluster, court: Court, rejections: readonly
   // A leader doesn't back up past what it thinks the follower has.
   if (miscounted !== undefined && progress.get(peer)?.matchIndex === low) return { notes, cause: miscounted };
   if (low === high) return { notes, cause: noteOf("nextIndexStuck", fields) };
-  return { notes, cause: noteOf("nextIndexCycles", { ...fields, from: low, to: high }) };
+  const rises = tried.some((index, i) => index > (tried[i - 1] ?? index));
+  return { notes, cause: rises ? noteOf("nextIndexCycles", { ...fields, from: low, to: high }) : undefined };
 }
 
 export function whySnapshotRepeats(

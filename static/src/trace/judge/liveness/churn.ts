@@ -3,10 +3,11 @@
 import type { Micros, ServerName } from "../../../wire/protocol";
 import type { Cause, Note, Told } from "../finding";
 import { noteOf } from "../finding";
+import { showsHandling } from "../handling";
 import type { Probe, Stall } from "./probe";
 
-/** Heartbeats is what a follower has received from the current leader. */
-type Heartbeats = { last: Micros; count: number; longestGap: Micros; endsWithSnapshot: boolean };
+/** Heartbeats is what a follower has received from the current leader. An arrival doesn't show that its handler has run. */
+type Heartbeats = { last: Micros; count: number; longestGap: Micros };
 
 /** Round is the requests that a leader sends at about the same time. */
 type Round = {
@@ -21,6 +22,8 @@ type Reign = {
   readonly term: number;
   readonly at: Micros;
   readonly heard: Map<ServerName, Heartbeats>;
+  /** The last reply that each follower sent the leader in this term. */
+  readonly handled: Map<ServerName, Told>;
   /** The servers that a fault may have kept from hearing the leader. */
   readonly cutOff: Set<ServerName>;
   /** The latest election that a server began although nothing had cut it off. */
@@ -52,8 +55,11 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
   /** The first pauses between any two rounds. */
   const pauses: Micros[] = [];
 
+  /** No election timeout in this run is shorter. */
+  const tooSoon = (beats?: Heartbeats): Micros => Math.max(firstTimeout ?? 0, beats?.longestGap ?? 0) / 2;
+
   const whyTimedOut = (reign: Reign, server: ServerName, since: Told, waited: Micros): Note<Cause> | undefined => {
-    const { leader, at: elected, heard } = reign;
+    const { leader, at: elected, heard, handled } = reign;
     const { at } = since.event;
     const wrong =
       court.causeAmong(["appendMisstatesTerm", "sendsToItself", "stepsDownInTerm"], elected, [leader]) ??
@@ -61,17 +67,17 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
         ? court.causeAmong(["staysCandidate"], elected, [server])
         : undefined);
     if (wrong !== undefined || server === leader || !arrivals) return wrong;
-    const beats = heard.get(server);
-    const tooSoon = (firstTimeout ?? 0) / 2;
-    if (beats === undefined && at - (voted.get(server) ?? -Infinity) < tooSoon)
-      return noteOf("voteLeavesTimer", { server, leader, waited: at - (voted.get(server) ?? 0) }, since);
-    const { count = 0, longestGap: pause = 0 } = beats ?? {};
-    if (count > 0 && waited < Math.max(tooSoon, pause / 2))
-      return noteOf(
-        beats?.endsWithSnapshot ? "snapshotLeavesTimer" : "heartbeatIgnored",
-        { server, leader, waited },
-        since,
-      );
+    const reply = handled.get(server);
+    const sinceVote = at - (voted.get(server) ?? -Infinity);
+    if (reply === undefined && sinceVote < tooSoon())
+      return noteOf("voteLeavesTimer", { server, leader, waited: sinceVote }, since);
+    const sinceReply = at - (reply?.event.at ?? -Infinity);
+    if (sinceReply < tooSoon(heard.get(server))) {
+      const code = reply?.request?.type === "InstallSnapshot" ? "snapshotLeavesTimer" : "heartbeatIgnored";
+      return noteOf(code, { server, leader, waited: sinceReply }, since);
+    }
+    // The leader has done its part, but the follower hasn't handled the request yet.
+    if (heard.has(server) && waited < tooSoon(heard.get(server))) return undefined;
     const round = rounds.get(leader);
     const [peer, request] = [...(round?.unanswered ?? [])][0] ?? [];
     const usual = quantile(intervals, 0.75) ?? Infinity;
@@ -91,8 +97,8 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
     const waited = since.event.at - (beats?.last ?? elected);
     const cause = whyTimedOut(reign, server, since, waited);
     const isBeating = beats !== undefined && beats.count > 2 && waited <= 1.5 * beats.longestGap;
-    const symptom =
-      isBeating || cause?.code === "heartbeatIgnored" ? "churnDespiteHeartbeats" : "churnWithoutHeartbeats";
+    const isFresh = beats !== undefined && waited < tooSoon(beats);
+    const symptom = isBeating || isFresh ? "churnDespiteHeartbeats" : "churnWithoutHeartbeats";
     const isKnown = arrivals && cause?.code !== "snapshotLeavesTimer";
     const code = server === leader ? "leaderCampaigns" : isKnown ? symptom : "leaderChurn";
     return { code, server, since, fields: { leader, term, waited }, cause };
@@ -106,11 +112,12 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
     role({ server, to, term, at }) {
       if (to !== "leader") return;
       const known = { heard: new Map(), cutOff: new Set<ServerName>(), challenge: undefined, deposedBy: undefined };
-      reign = { leader: server, term, at, ...known };
+      reign = { leader: server, term, at, handled: new Map(), ...known };
       reigns.push(reign);
     },
     sent({ message: { type, from, to, voteGranted, entries }, at }, told) {
       if (voteGranted === false && cluster.server(from).votedFor === to) voted.delete(from);
+      if (reign !== undefined && showsHandling(cluster, told, reign.term)) reign.handled.set(from, told);
       if (type !== "AppendEntries" || told.inferred) return;
       let round = rounds.get(from);
       if (round === undefined || at - round.at > prompt) {
@@ -145,10 +152,8 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       if (inferred || from !== reign?.leader || (type !== "AppendEntries" && type !== "InstallSnapshot")) return;
       arrivals = true;
       const beats = reign.heard.get(to);
-      const endsWithSnapshot = type === "InstallSnapshot";
-      if (beats === undefined) reign.heard.set(to, { last: at, count: 1, longestGap: 0, endsWithSnapshot });
+      if (beats === undefined) reign.heard.set(to, { last: at, count: 1, longestGap: 0 });
       else {
-        beats.endsWithSnapshot = endsWithSnapshot;
         beats.longestGap = Math.max(beats.longestGap, at - beats.last);
         beats.last = at;
         beats.count++;
