@@ -114,6 +114,7 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
     "onClientRequest",
     bug(5, 'if (server.role !== "leader") return;', "", "});\n  onHeartbeatTimeout(server);", "});"),
   ],
+  ["ignoredCommand", "onClientRequest", bug(5, "server.log.push({ term: server.currentTerm, command });", "")],
   ["hiddenCommand", "onClientRequest", bug(5, "command });", "cmd: command });")],
   [
     "notLeading",

@@ -103,3 +103,25 @@ test("a wrong refusal is traced to the voter, not to the candidate that receives
   const run = replay(new Program(source), verdictOf(source, 2).plan ?? assert.fail(), []);
   assert.match(story(run, english).find(({ at }) => at === wrongReplyAt(run))?.text ?? "", /rejected the request/);
 });
+
+test("a handler that wrongly did nothing has a line, and is the one that is shown", () => {
+  const cases = [
+    [4, 'server.role = "follower";\n  server.resetElectionTimer', "server.resetElectionTimer", "onAppendEntries"],
+    [
+      8,
+      "commit(server, Math.min(request.leaderCommit,",
+      "void (server, Math.min(request.leaderCommit,",
+      "onAppendEntries",
+    ],
+    [5, "server.log.push({ term: server.currentTerm, command });", "", "onClientRequest"],
+  ] as const;
+  for (const [stage, right, wrong, handler] of cases) {
+    const source = edited(right, wrong, ours(stage));
+    const run = replay(new Program(source), verdictOf(source, stage).plan ?? assert.fail(), []);
+    const shown = run.causes[0]?.at ?? wrongReplyAt(run);
+    const call = run.steps.find((step) => "handler" in step && step.at === shown);
+    assert.ok(call && "handler" in call);
+    assert.deepEqual([call.server, call.handler], [run.problem?.fields["server"], handler]);
+    assert.ok(story(run, english).some(({ at }) => at === shown));
+  }
+});

@@ -57,6 +57,7 @@ export function story(
   const isForClients = problem
     ? "client" in problem.fields
     : steps.some((step) => "handler" in step && step.clientRequest);
+  const lastChance = wrongReplyAt({ steps, problem });
   let repeats: Call[] = [];
   for (const [i, step] of steps.entries()) {
     const { at } = step;
@@ -78,7 +79,7 @@ export function story(
     const isCounted = message?.type === "RequestVoteReply" && step.state.includes('role: "candidate"');
     const isOdd = step.isDuplicate || (step.isLate && endsBadly) || (message?.term ?? Infinity) < step.term;
     const isLast = endsBadly && (next === undefined || next.at === at) && at > 0;
-    const isNeeded = isWrong || isLast || useless.includes(step);
+    const isNeeded = isWrong || isLast || (at > 0 && at === lastChance) || useless.includes(step);
     const isFolded = isForClients && !isNeeded && !isOdd && isRoutine(step);
     if (isFolded) {
       const [deed, ...more] = deedsOf(
@@ -101,16 +102,10 @@ export function story(
   return problem ? shortened(lines, words) : lines;
 }
 
-/** A scenario notices a wrong reply when it arrives. Returns the time of the step that sent it. */
+/** A scenario notices a broken rule late, often when a reply arrives. Returns when the server that broke it last ran. */
 export function wrongReplyAt({ steps, problem }: Pick<Replay, "steps" | "problem">): Micros | undefined {
-  const calls = steps.filter((step) => "handler" in step);
-  const { handler, message } = calls.at(-1) ?? {};
-  if (problem?.kind !== "rule" || !message || message.from !== problem.fields["server"]) return undefined;
-  return calls
-    .filter(
-      (call) => `${call.handler}Reply` === handler && call.server === message.from && call.message?.from === message.to,
-    )
-    .at(-1)?.at;
+  if (problem?.kind !== "rule") return undefined;
+  return steps.filter((step) => "handler" in step && step.server === problem.fields["server"]).at(-1)?.at;
 }
 
 /** What a client's story can do without: replication that goes well, and an election up to the win. */

@@ -15,6 +15,12 @@ function firstMisplaced({ prevLogIndex, entries = [] }: Body, { log }: Snapshot)
     .find((entry) => !isSameEntry(entry, log[entry.index - 1]))?.index;
 }
 
+export const takesCommand: Rule = (step) => {
+  const { handler, input, before, after } = step;
+  const isIgnored = handler === "onClientRequest" && before.role === "leader" && after.last === before.last;
+  return isIgnored ? blame(step, "ignoredCommand", { command: String(input) }) : undefined;
+};
+
 export const appendsCommand: Rule = (step) => {
   const { handler, input, before, after } = step;
   if (handler === "onAppendEntries" || handler === "onStart") return undefined;

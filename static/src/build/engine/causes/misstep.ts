@@ -32,7 +32,8 @@ function rulesFor({ kind, code, fields }: Problem): readonly Rule[] {
   if (kind === "error" && (!indexErrors.includes(code) || fields["type"] === "ReferenceError")) return [];
   if (kind === "safety") return [logs.tracksMatch, ...safety];
   const timers = code === "needlessElection" || code === "noLeader" ? [elections.resetsTimer] : [];
-  return [logs.tracksMatch, logs.tracksNext, ...safety, logs.acceptsMatch, ...timers];
+  const commands = code === "wrongLog" ? [logs.takesCommand] : [];
+  return [logs.tracksMatch, logs.tracksNext, ...safety, logs.acceptsMatch, ...timers, ...commands];
 }
 
 export function firstMisstep(steps: readonly Transition[], problem: Problem, stage: number): Cause | undefined {
