@@ -9,7 +9,7 @@ import { directionOf } from "../views/story/progress";
 import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
 import { isExported } from "../wire/address";
 import { chapterQuery, filePreviewFragment, pageLanguage, parseChapterLink, textIn } from "../wire/story";
-import { type Caption, captionOf, captionText } from "../words/caption";
+import { type Caption, captionOf, captionText, editedCaption } from "../words/caption";
 import { type Translator, translator } from "../words/i18n";
 import { Picture } from "./picture";
 
@@ -95,9 +95,10 @@ export class Player {
       const own = textIn(caption, pageLanguage())?.replaceAll(" = ", "\u00a0=\u00a0");
       // Where the reader crashes the leader to see what happens, the written caption is the outcome.
       const isOutcome = i > 0 && reel.pages[0]?.isIdle && reel.pages.slice(0, i).every(({ victim }) => victim);
-      if (own && !isOutcome) return { action: own, actedAt: captionAt, headline: "", detail: "" };
       const generated = captionOf(reel.past, i === 0 ? from : opening + 1, until, this.#words);
-      return own ? { ...generated, headline: "", detail: own } : generated;
+      if (!own) return generated;
+      const whole = { action: own, actedAt: captionAt, headline: "", detail: "" };
+      return editedCaption(own, generated) ?? (isOutcome ? { ...generated, headline: "", detail: own } : whole);
     });
     for (const [i, caption] of captions.entries()) {
       stills[i]?.querySelector("figcaption span")?.replaceChildren(captionText(caption));

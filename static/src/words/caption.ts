@@ -3,7 +3,7 @@
 import type { Past } from "../run/past";
 import { isOfOtherRequest, isPlotTurn } from "../run/story/chapters";
 import type { Headline } from "../run/story/ending-kinds";
-import { type Claim, type Line, serverOf } from "../run/story/plot";
+import type { Claim, Line } from "../run/story/plot";
 import type { Micros } from "../wire/protocol";
 import { limits } from "../wire/story";
 import type { Translator } from "./i18n";
@@ -15,6 +15,8 @@ import { settingValue, storyteller, type ToldLine, type ToldStory } from "./stor
 export type Caption = Texts & { readonly actedAt: Micros };
 
 type Texts = { readonly action: string; readonly headline: string; readonly detail: string };
+
+type Group = readonly [Line, ...Line[]];
 
 /** These headlines only say that something is still in progress. */
 const interim: readonly Headline[] = ["requested", "copying", "behind"];
@@ -42,7 +44,7 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const factOf = (line: ToldLine): Line | undefined => facts.lines[lines.indexOf(line)];
   const deeds = facts.lines.filter(({ isDeed }) => isDeed);
   const acts = deeds.filter(({ event }) => event.at >= from);
-  const action = joined(acts.flatMap((deed) => sentencesOf(deed, past, from, words)));
+  const action = joined(grouped(acts).map((alike) => sentenceOf(alike, past, from, words)));
   // The card recalls a leader's crash after each later action, but the story has told it.
   const news = lines
     .filter(({ event }) => event && event.at >= from && deeds.every((deed) => deed.event !== event))
@@ -74,8 +76,9 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const isSilent = isRuleOff || isAside || repeatsAction || isOfOther || goesOn;
   const headline = isSilent ? "" : words.t("ui.chapters.headline", { title });
   const untold = turns.filter((turn) => isSilent || !states(facts.headline, factOf(turn)));
-  // A new leader implies that the old one is gone.
-  const change = news.filter((one) => /^(won|steppedDown|noQuorum|left)/.test(factOf(one)?.kind ?? "")).at(-1);
+  // A new leader implies that the old one is gone, but not that its removal made it leave.
+  const changes = news.filter((one) => /^(won|steppedDown|noQuorum|left)/.test(factOf(one)?.kind ?? ""));
+  const change = changes.find((one) => factOf(one)?.kind === "left") ?? changes.at(-1);
   const stepDown = turns.some((turn) => turn === change) ? undefined : change;
   const told = (...some: readonly (ToldLine | undefined)[]): string =>
     joined(lines.filter((one) => some.includes(one)).map(({ text }) => text));
@@ -115,26 +118,62 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
   return own.length > 0 && !subjects(line).some((one) => own.includes(one));
 }
 
+const statusChanges = ["crashed", "restarted", "frozen", "thawed"] as const;
+
+const statusChangeOf = ({ event }: Line): (typeof statusChanges)[number] | undefined =>
+  statusChanges.find((kind) => kind === event.kind);
+
+/** Actions in a row that change servers' status in the same way share a sentence. */
+function grouped(acts: readonly Line[]): readonly Group[] {
+  const groups: [Line, ...Line[]][] = [];
+  for (const act of acts) {
+    const last = groups.at(-1);
+    if (last?.[0].event.kind === act.event.kind && statusChangeOf(act)) last.push(act);
+    else groups.push([act]);
+  }
+  return groups;
+}
+
 /** The card says "you", but the reader didn't do it. */
-function sentencesOf(deed: Line, past: Past, from: Micros, words: Translator): readonly string[] {
+function sentenceOf(group: Group, past: Past, from: Micros, words: Translator): string {
+  const [deed] = group;
   const { kind, event, servers = [], times = 1 } = deed;
   const { t } = words;
   if (kind === "settings" || kind === "settingsOf") {
     const changes = deed.changes?.map((one) => settingName(one[0], words) + t("ui.colon") + settingValue(one, words));
-    return [t(`ui.chapters.${kind}`, { servers, changes: changes?.join(t("ui.ring.comma")) })];
+    return t(`ui.chapters.${kind}`, { servers, changes: changes?.join(t("ui.ring.comma")) });
   }
-  if (kind === "add" || kind === "remove" || kind === "reconfigure") return [t(`ui.story.${kind}`, { servers })];
-  if (kind === "drop" && times > 1) return [t("ui.chapters.dropped", { times, servers })];
-  if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
-    return [t("ui.chapters.timedOut", { servers })];
-  if (event.kind === "crashed") {
-    // The card's line also lists the crashes of the previous chapter.
-    const before = past.stateAt(Math.max(past.first, from - 1));
-    const others = servers.filter((one) => one !== event.server && serverOf(before, one)?.status !== "crashed");
-    return [...others, event.server].sort().map((server) => t("ui.chapters.crashed", { server }));
+  if (kind === "add" || kind === "remove" || kind === "reconfigure") return t(`ui.story.${kind}`, { servers });
+  if (kind === "drop" && times > 1) return t("ui.chapters.dropped", { times, servers });
+  if ((kind === "timeout" || kind === "campaign") && servers.length > 0) return t("ui.chapters.timedOut", { servers });
+  const change = statusChangeOf(deed);
+  if (change !== undefined) {
+    const changed = changedBy(group, past, from);
+    if (change === "crashed" || changed.length > 1) return t(`ui.chapters.${change}`, { servers: changed });
   }
   // A request's line is about its message, which follows the invocation.
-  return [narrate(event.kind === "sent" ? (past.event(event.seq - 1) ?? event) : event, words)?.text ?? ""];
+  return narrate(event.kind === "sent" ? (past.event(event.seq - 1) ?? event) : event, words)?.text ?? "";
+}
+
+/** The card's lines also list the servers of the previous chapter, which this leaves out. */
+function changedBy(group: Group, past: Past, from: Micros): readonly string[] {
+  const { kind, at } = group[0].event;
+  const changed = new Set<string>();
+  for (let seq = past.reached(at); (past.event(seq)?.at ?? -1) >= from; seq--) {
+    const event = past.event(seq);
+    if (event?.kind === kind && "server" in event) changed.add(event.server);
+  }
+  const listed = group.flatMap(({ servers = [] }) => servers);
+  return [...changed].filter((server) => listed.includes(server)).sort();
+}
+
+/** An author's caption that still begins like the suggested one also keeps its result for the stop. */
+export function editedCaption(text: string, suggested: Caption): Caption | undefined {
+  const { action, actedAt, headline, detail } = suggested;
+  const plain = (one: string): string => one.replaceAll("\u00a0", " ");
+  const opening = action || headline || detail;
+  if (opening === "" || !plain(text).startsWith(plain(opening))) return undefined;
+  return { action: text.slice(0, action.length), actedAt, headline: "", detail: text.slice(action.length).trim() };
 }
 
 export function captionText({ action, headline, detail }: Texts): string {

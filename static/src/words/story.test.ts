@@ -133,6 +133,15 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
           () => `${where()}: ${action}`,
         );
       }
+      if (/^(crash|restart|freeze|thaw)/.test(line.kind) && run.moments[i + 1]?.at !== now.at) {
+        const { action } = captionOf(past, 0, now.at, english);
+        const isTogether = (sentence: string): boolean => (line.servers ?? []).every((one) => sentence.includes(one));
+        report(
+          "a caption names in one sentence the servers that change together",
+          action.split(". ").some(isTogether),
+          () => `${where()}: ${action}`,
+        );
+      }
       const { role } = line;
       if (role && !earlier.some((one) => one.role === role))
         report(`line ${role.kind}`, verdicts(role, facts).roles[role.kind](), where);

@@ -6,7 +6,7 @@ import { Past } from "../../run/past";
 import { chaptersOf, isOfOtherRequest, isPlotTurn, turnsOf } from "../../run/story/chapters";
 import { fewer, isShort } from "../../testkit/short";
 import { limits } from "../../wire/story";
-import { captionOf, captionText } from "../../words/caption";
+import { captionOf, captionText, editedCaption } from "../../words/caption";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { storyteller } from "../../words/story";
@@ -77,12 +77,27 @@ test("a caption names the crash that starts its chapter, but not one from before
       const crash = past.event(past.reached(from) + 1);
       if (crash?.kind !== "crashed") continue;
       crashes++;
-      const named = new RegExp(`${crash.server} crash`);
+      const named = new RegExp(`${crash.server}\\b[^.]* crash`);
       assert.match(captionOf(past, from, crash.at + 2, english).action, named);
       assert.doesNotMatch(captionOf(past, crash.at + 1, crash.at + 2, english).action, named);
     }
   }
   assert.ok(crashes > 0, "no chapter starts with a crash");
+});
+
+test("a caption that is lightly edited still shows its result at the stop, and a rewritten one doesn't", () => {
+  const draft = draftOf(long);
+  const row =
+    rowsOf(draft).find((one) => draft.first.actionLength(one, "en")) ?? assert.fail("no chapter has an action");
+  const suggested = captionOf(long, row.from, row.until, english);
+  const text = `${captionText(suggested).replaceAll("\u00a0", " ")} See §5.3.`;
+  const edited = editedCaption(text, suggested) ?? assert.fail(text);
+  assert.equal(captionText(edited), text);
+  assert.deepEqual([edited.action.length, edited.actedAt], [suggested.action.length, suggested.actedAt]);
+  draft.first.edit(row.until, { caption: text });
+  assert.equal(draft.first.actionLength(row, "en"), suggested.action.length);
+  draft.first.edit(row.until, { caption: `First, this. ${text}` });
+  assert.equal(draft.first.actionLength(row, "en"), undefined);
 });
 
 test("playback only moves forward, stays before its turning point, and ends within nine seconds", () => {

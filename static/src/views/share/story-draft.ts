@@ -13,7 +13,7 @@ import {
   type Text,
   textIn,
 } from "../../wire/story";
-import { type Caption, captionOf, captionText } from "../../words/caption";
+import { type Caption, captionOf, captionText, editedCaption } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
 import { longestEnding, offeredStops, type Stop } from "./story-stops";
 
@@ -110,9 +110,11 @@ export class DraftSide {
     return captionText(this.#suggested(row));
   }
 
-  /** How many characters of a suggested caption describe its action. An author's own caption has no such part. */
+  /** How many characters of a caption describe its action. A caption that was rewritten has no such part. */
   actionLength(row: Row, lang: Language): number | undefined {
-    return textIn(this.editOf(row).caption, lang) ? undefined : [...this.#suggested(row).action].length;
+    const own = textIn(this.editOf(row).caption, lang);
+    const caption = own ? editedCaption(own, this.#suggested(row)) : this.#suggested(row);
+    return caption && [...caption.action].length;
   }
 
   editOf({ until }: Row): Edit {
