@@ -1,6 +1,7 @@
 // Command storyfacts plays the experiments in experiments.json and seeded runs with random faults.
 // It prints one line of JSON for each: its events, and what
-// clusterfacts says after each instant. static/src/words/story.test.ts checks the page's stories against them.
+// clusterfacts says after each instant. static/src/words/story.test.ts checks the page's stories against them,
+// and static/src/views/spacetime/truth.test.ts checks the timeline and the playback bar.
 package main
 
 import (
@@ -27,6 +28,7 @@ func main() {
 	first := flag.Uint64("seed", 0, "the first seed")
 	runs := flag.Uint64("runs", 1, "the number of runs")
 	isRemote := flag.Bool("remote", false, "play the requests on standard input instead")
+	isWide := flag.Bool("wide", false, "choose among all commands, and don't try to lose writes")
 	flag.Parse()
 	if *isRemote {
 		remote()
@@ -38,10 +40,10 @@ func main() {
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		scenario, err := sim.ParseScenario(byName[name])
 		check(err)
-		check(out.Encode(replay(name, scenario)))
+		check(out.Encode(replay(name, scenario, *isWide)))
 	}
 	for seed := *first; seed < *first+*runs; seed++ {
-		check(out.Encode(play(seed)))
+		check(out.Encode(play(seed, *isWide)))
 	}
 }
 
@@ -62,20 +64,22 @@ type run struct {
 	dice    random.Source
 	writes  []write
 	changed bool
+	isWide  bool
 	// withheld has the links on which a message was dropped or delayed. The card tells what arrives there next.
 	withheld [][2]sim.Party
 }
 
 // A moment has the facts after an action, or after all events of an instant.
 type moment struct {
-	Seq     uint64          `json:"seq"`
-	At      raft.Micros     `json:"at"`
-	Sound   bool            `json:"sound"` // no rule or assumption has been broken
-	Action  json.RawMessage `json:"action,omitempty"`
-	Leader  raft.NodeID     `json:"leader,omitempty"`
-	Split   []raft.NodeID   `json:"split,omitempty"`
-	Servers []server        `json:"servers"`
-	Writes  []write         `json:"writes,omitempty"`
+	Seq     uint64           `json:"seq"`
+	At      raft.Micros      `json:"at"`
+	Sound   bool             `json:"sound"` // no rule or assumption has been broken
+	Action  json.RawMessage  `json:"action,omitempty"`
+	Leader  raft.NodeID      `json:"leader,omitempty"`
+	Split   []raft.NodeID    `json:"split,omitempty"`
+	Cuts    [][2]raft.NodeID `json:"cuts,omitempty"`
+	Servers []server         `json:"servers"`
+	Writes  []write          `json:"writes,omitempty"`
 }
 
 type server struct {
@@ -132,8 +136,8 @@ func compacted(s *sim.ServerState) raft.Index {
 	return s.Snapshot.LastIncludedIndex
 }
 
-func start(name string, cfg sim.Config) *run {
-	r := &run{Name: name}
+func start(name string, cfg sim.Config, isWide bool) *run {
+	r := &run{Name: name, isWide: isWide}
 	c, err := sim.New(cfg, r.observe, safety.All())
 	check(err)
 	r.cluster = c
@@ -143,8 +147,8 @@ func start(name string, cfg sim.Config) *run {
 	return r
 }
 
-func replay(name string, scenario sim.Scenario) *run {
-	r := start(name, scenario.Begin())
+func replay(name string, scenario sim.Scenario, isWide bool) *run {
+	r := start(name, scenario.Begin(), isWide)
 	for _, a := range scenario.Actions {
 		r.wait(a.At - r.cluster.Now())
 		check(r.cluster.Do(a))
@@ -211,7 +215,9 @@ func (r *run) note(action json.RawMessage) {
 	c := r.cluster
 	m := moment{Seq: c.Seq(), At: c.Now(), Sound: c.IsSound(), Action: action, Leader: clusterfacts.WorkingLeader(c)}
 	m.Split = clusterfacts.SplitVote(c)
-	states := c.State().Servers
+	now := c.State()
+	m.Cuts = now.Cuts
+	states := now.Servers
 	for i := range r.writes {
 		w := &r.writes[i]
 		for _, s := range states { // A leader that waits for its disk commits an entry before it applies it.
@@ -220,7 +226,9 @@ func (r *run) note(action json.RawMessage) {
 			}
 		}
 		w.Holders = w.holders(states, c.Settings().Algorithm)
-		w.tryToLose(c, states)
+		if !r.isWide {
+			w.tryToLose(c, states)
+		}
 	}
 	m.Writes = slices.Clone(r.writes)
 	for i, state := range states {

@@ -12,7 +12,7 @@ import (
 	"raftplayground/raft/systems"
 )
 
-func play(seed uint64) *run {
+func play(seed uint64, isWide bool) *run {
 	cfg := sim.DefaultConfig()
 	if all := systems.All(); seed%6 == 1 {
 		cfg = all[int(seed/6)%len(all)].Config()
@@ -21,7 +21,7 @@ func play(seed uint64) *run {
 	if seed%3 == 2 {
 		cfg.Algorithm = sim.MultiPaxos
 	}
-	r := start(fmt.Sprint("seed ", seed), cfg)
+	r := start(fmt.Sprint("seed ", seed), cfg, isWide)
 	r.seed, r.dice = seed, random.Source(seed)
 	c := r.cluster
 	if cfg.ElectionTimeout[1] > 400_000 {
@@ -32,6 +32,9 @@ func play(seed uint64) *run {
 		r.demonstrate()
 	}
 	for range 10 {
+		if isWide && r.pick(2) == 0 {
+			r.doUnusual()
+		}
 		r.do(r.randomCommand())
 		r.wait([]raft.Micros{0, 15_000, 30_000, 100_000, 450_000, 2 * min(cfg.ElectionTimeout[1], 2_000_000)}[r.pick(6)])
 	}
