@@ -157,7 +157,10 @@ test("a leader's full name follows its first commit if only an abbreviation fits
 
 test("a band keeps its name when a setting changes right after it begins", () => {
   const { network, options, electionTimeout } = baseOf("election.ndjson");
-  const cuts = ["S2", "S3", "S4", "S5"].flatMap((other) => [["S1", other], [other, "S1"]]);
+  const cuts = ["S2", "S3", "S4", "S5"].flatMap((other) => [
+    ["S1", other],
+    [other, "S1"],
+  ]);
   const texts = (at: number): readonly string[] => {
     const made = draw([
       { kind: "network", reason: "partition", at: 10_000, ...network, cuts },

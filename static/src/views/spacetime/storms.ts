@@ -10,7 +10,13 @@ type Part = { readonly bar: Bar; readonly from: Micros; readonly to: Micros; rea
 const campaigns = ({ look }: Bar): boolean => look === "candidate" || look === "preCandidate";
 
 /** The visible part of the band lasts `from` one instant `to` another. A storm's bar begins when its server first campaigns. */
-export function barsInStorm(lane: Spans<Bar>, server: ServerName, band: Fold, from: Micros, to: Micros): readonly Part[] {
+export function barsInStorm(
+  lane: Spans<Bar>,
+  server: ServerName,
+  band: Fold,
+  from: Micros,
+  to: Micros,
+): readonly Part[] {
   const { failed, bandStart, bandEnd } = band;
   const first = failed?.servers.includes(server) ? firstIn(lane, bandStart + 1, bandEnd - 1, campaigns) : undefined;
   const begins = first ? Math.max(first.start, bandStart) : to;

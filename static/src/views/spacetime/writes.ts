@@ -159,6 +159,8 @@ export class Writes {
   }
 
   #between(server: ServerName, from: number, to: number): readonly Copy[] {
-    return [...(this.#logs.get(server)?.values() ?? [])].filter(({ entry }) => from <= entry.index && entry.index <= to);
+    return [...(this.#logs.get(server)?.values() ?? [])].filter(
+      ({ entry }) => from <= entry.index && entry.index <= to,
+    );
   }
 }

@@ -1,0 +1,118 @@
+// For truth.test.ts: the condition under which each name on the playback bar is true. Its notes are the timeline's marks,
+// whose conditions are in chart-conditions.ts.
+
+import type { Micros } from "../wire/protocol";
+import { type Label, wasLostAfterCommit } from "./chart-conditions";
+import { cutsIn, lookOf, type Moment, type RunFacts, type Stretch, serverIn, type WriteFacts } from "./run-facts";
+
+const list = String.raw`(S\d(?:, S\d)*)`;
+
+function namesWith(then: Moment, look: string): readonly string[] {
+  return then.servers.filter((one) => lookOf(one) === look).map(({ Name }) => Name);
+}
+
+/** The running leaders that share their term with another one, unless a working leader has a later term. */
+function rivalsIn(then: Moment): readonly string[] {
+  const termOf = (name: string | undefined): number => serverIn(then, name)?.Term ?? 0;
+  const current = namesWith(then, "leader").filter((name) => termOf(name) >= termOf(then.leader));
+  return current.filter((name) => current.some((other) => other !== name && termOf(other) === termOf(name)));
+}
+
+/** The middle row. A name must hold for the whole length of its bar. */
+export function leaderLabels(facts: RunFacts, stretch: Stretch): Record<string, Label> {
+  const always = (holds: (then: Moment) => boolean): boolean => facts.during(stretch).every(holds);
+  const leading = (then: Moment): string => [...new Set([then.leader ?? [], rivalsIn(then)].flat())].sort().join(", ");
+  const stranded = (then: Moment): readonly string[] =>
+    namesWith(then, "leader").filter((name) => !leading(then).includes(name));
+  return {
+    leads: { pattern: /^(S\d) leads$/, holds: (name) => always((then) => leading(then) === name) },
+    rivals: { pattern: new RegExp(`^${list} lead at once$`), holds: (all) => always((then) => leading(then) === all) },
+    noMajority: {
+      pattern: new RegExp(`^${list} without a majority$`),
+      holds: (all) => always((then) => stranded(then).join(", ") === all),
+    },
+    nobodyLeads: { pattern: /^no leader$/, holds: () => always((then) => namesWith(then, "leader").length === 0) },
+  };
+}
+
+/** The top row. Its bar lists all the faults of its time, and each part of the list must hold throughout. */
+export function faultLabels(facts: RunFacts, stretch: Stretch): Record<string, Label> {
+  const always = (holds: (then: Moment) => boolean): boolean => facts.during(stretch).every(holds);
+  const areCutOff = (all: string, then: Moment): boolean => {
+    const minority = all.split(", ");
+    const others = then.servers.map(({ Name }) => Name).filter((name) => !minority.includes(name));
+    const isCut = (a: string, b: string): boolean => cutsIn(then).includes(`${a} ${b}`);
+    const isApart = others.every((a) => minority.every((b) => isCut(a, b) && isCut(b, a)));
+    return isApart && others.length > minority.length && !others.some((a) => others.some((b) => isCut(a, b)));
+  };
+  return {
+    down: {
+      pattern: new RegExp(`^${list} (crashed|frozen)$`),
+      holds: (all, look) => always((then) => namesWith(then, look).join(", ") === all),
+    },
+    cutOff: { pattern: new RegExp(`^${list} cut off$`), holds: (all) => always((then) => areCutOff(all, then)) },
+    split: { pattern: /^partition$/, holds: () => always(isPartitioned) },
+    linksCut: { pattern: /^links cut$/, holds: () => always((then) => cutsIn(then).length > 0) },
+  };
+}
+
+/** Whether some servers can't reach some others, even by way of a third. */
+function isPartitioned(then: Moment): boolean {
+  const names = then.servers.map(({ Name }) => Name);
+  const cuts = cutsIn(then);
+  const reached = new Set(names.slice(0, 1));
+  for (const from of reached) {
+    for (const to of names) if (!cuts.includes(`${from} ${to}`) || !cuts.includes(`${to} ${from}`)) reached.add(to);
+  }
+  return reached.size < names.length;
+}
+
+/** The words that the top row must have at a moment. */
+export function faultsIn(then: Moment): readonly RegExp[] {
+  const looks = ["crashed", "frozen"].filter((look) => namesWith(then, look).length > 0);
+  return [...looks.map((look) => new RegExp(look)), ...(cutsIn(then).length > 0 ? [/cut|partition/] : [])];
+}
+
+/** The bottom row. An outcome is drawn where its request began, or where it happened. */
+export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label> {
+  const isMismatch = (one: WriteFacts): boolean => facts.applied(one)?.reason === "mismatch";
+  const losses = (one: WriteFacts): readonly Micros[] =>
+    facts.now.sound ? [] : facts.instants.map((then) => then.at).filter((then) => wasLostAfterCommit(facts, one, then));
+  const effectOf = (one: WriteFacts): Micros | undefined => {
+    if (one.op !== "read") return facts.applied(one)?.at;
+    return one.outcome === "ok" ? one.returned : undefined;
+  };
+  const label = (ending: string, holds: (one: WriteFacts) => boolean, when: (one: WriteFacts) => boolean): Label => ({
+    pattern: new RegExp(String.raw`^(\w+(?:=\S+?|\?))${ending}$`),
+    holds: (text) =>
+      facts.requests(text).some((one) => !one.workload && (one.invoked === at || when(one)) && holds(one)),
+  });
+  const tookEffectHere = (one: WriteFacts): boolean => effectOf(one) === at;
+  const wasOverwrittenHere = ({ id }: WriteFacts): boolean => facts.after(at).writes?.[id - 1]?.WasOverwritten === true;
+  const never = (): boolean => false;
+  return {
+    asked: label(" …", () => true, never),
+    done: label(
+      " ✓",
+      (one) => effectOf(one) !== undefined && !isMismatch(one) && losses(one).length === 0,
+      tookEffectHere,
+    ),
+    noEffect: label(" didn't match", isMismatch, tookEffectHere),
+    neverCommitted: label(" overwritten", ({ Fate }) => Fate === "overwritten", wasOverwrittenHere),
+    lost: label(
+      " lost after its commit",
+      (one) => losses(one).length > 0,
+      (one) => losses(one).includes(at),
+    ),
+    unknown: label(
+      ": result unknown",
+      (one) => /unknown|expired/.test(one.outcome ?? "") && effectOf(one) === undefined,
+      never,
+    ),
+  };
+}
+
+/** Whether the bar has something to say about how a request ended. */
+export function hasEnded(facts: RunFacts, request: WriteFacts): boolean {
+  return Boolean(request.returned) || request.Fate === "overwritten" || facts.applied(request) !== undefined;
+}
