@@ -86,7 +86,7 @@ test("a run too long for the page keeps its whole bar, and both ends stay reacha
   await session.act({ do: "crash", server: "S3" });
   await session.act({ do: "seek", at: 401_000_000 });
   await v.passes(401_000_000);
-  await page.locator("pg-summary .unseen").waitFor();
+  await page.locator("pg-summary .skipped").waitFor();
   const crash = page.locator("pg-summary .broken", { hasText: "S3 crashed" });
   await crash.waitFor();
   await page.locator("pg-track").click({ position: { x: 0, y: 20 } });

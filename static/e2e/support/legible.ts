@@ -153,6 +153,8 @@ function findIllegible(within: string): string[] {
   }
 
   function isOpaque(element: Element, point: DOMPoint): boolean {
+    // The slider's handle can stop anywhere on the run's summary.
+    if (element.matches("pg-summary .head")) return false;
     const { backgroundColor, fill, fillOpacity } = getComputedStyle(element);
     const opacity = ancestry(element).reduce((all, one) => all * Number(getComputedStyle(one).opacity), 1);
     if (!(element instanceof SVGGeometryElement)) return opacity * alphaOf(backgroundColor) > 0.5;
