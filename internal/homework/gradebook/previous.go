@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,11 +10,6 @@ import (
 // This file recognizes the columns of the stored roster in a new file. It goes by their values, because students have joined with
 // those, and headings and positions change.
 
-// identifier returns the person's value for one of identifierRoles.
-func (p Person) identifier(role Role) string {
-	return [...]string{p.ID, p.Email, p.Login, p.CanvasID}[slices.Index(identifierRoles, role)]
-}
-
 // hit is a cell that has an identifier of a person on the stored roster.
 type hit struct {
 	role    Role
@@ -24,30 +18,19 @@ type hit struct {
 	isShort bool // see IsShortNumber
 }
 
-// overlap describes how well a column matches one role of the stored roster.
-type overlap struct {
-	people       map[int]bool // whose values it has, in rows that may be theirs
-	confirmed    int          // rows that also have the person's name or another of their identifiers
-	contradicted int          // rows that are someone else's, as in a column of lab partners
-}
-
-func (o *overlap) score() int { return len(o.people) + o.confirmed - 2*o.contradicted }
-
 // matchColumns uses the columns that have the stored people's identifiers, and returns them.
 func (t *Table) matchColumns(stored []Person) (matched []int) {
 	if len(stored) == 0 {
 		return nil
 	}
-	overlaps := t.overlaps(stored)
-	possible := min(len(stored), len(t.body()))
+	enough := max(1, min(len(stored), len(t.body())))
+	scores := t.scoreColumns(stored, enough)
 	for _, role := range identifierRoles {
-		best, bestScore := -1, 0
-		for _, column := range slices.Sorted(maps.Keys(overlaps[role])) {
-			o := overlaps[role][column]
-			isConvincing := o.confirmed > o.contradicted || 2*o.score() >= possible
-			isBetter := o.score() > bestScore || o.score() == bestScore && t.Roles[column] == role
-			if isConvincing && isBetter && !slices.Contains(matched, column) {
-				best, bestScore = column, o.score()
+		best, bestScore := -1, enough-1
+		for column, score := range scores[role] {
+			isBetter := score > bestScore || best >= 0 && score == bestScore && t.Roles[column] == role
+			if isBetter && !slices.Contains(matched, column) {
+				best, bestScore = column, score
 			}
 		}
 		if best < 0 {
@@ -62,40 +45,40 @@ func (t *Table) matchColumns(stored []Person) (matched []int) {
 	return matched
 }
 
-// overlaps returns the overlap of each role with each column that has any of its values.
-func (t *Table) overlaps(stored []Person) map[Role]map[int]*overlap {
-	finder := newHitFinder(stored)
+// scoreColumns rates how well each column has each role's stored values. A value is enough if its row also has the person's name
+// or another of their identifiers, and counts as much against the column if the row is someone else's, as with lab partners.
+// Without either, half of the values are enough.
+func (t *Table) scoreColumns(stored []Person, enough int) map[Role][]int {
+	scores := map[Role][]int{}
+	for _, role := range identifierRoles {
+		scores[role] = make([]int, len(t.Roles))
+	}
 	names := map[string]bool{}
 	for _, p := range stored {
 		names[p.Name] = p.Name != ""
 	}
-	all := map[Role]map[int]*overlap{StudentID: {}, Email: {}, Login: {}, CanvasID: {}}
+	find := hitFinder(t.meter, stored)
+	counted := map[hit]bool{}
 	for _, row := range t.body() {
-		hits := finder.find(t.meter, row.Cells)
-		name := t.Roles.name(row)
+		hits, name := find(row.Cells), t.Roles.name(row)
 		t.meter.Spend(budget.Units(len(hits)*len(hits)/10 + 5*len(name)))
 		if t.meter.Err() != nil {
 			break
 		}
 		for _, h := range hits {
 			owners := h.otherOwners(hits)
-			o := all[h.role][h.column]
-			if o == nil {
-				o = &overlap{people: map[int]bool{}}
-				all[h.role][h.column] = o
-			}
 			switch {
 			case names[name] && name == stored[h.person].Name, slices.Contains(owners, h.person):
-				o.people[h.person] = true
-				o.confirmed++
+				scores[h.role][h.column] += enough
 			case names[name], len(owners) > 0:
-				o.contradicted++
-			case !h.isShort:
-				o.people[h.person] = true
+				scores[h.role][h.column] -= enough
+			case !h.isShort && !counted[h]:
+				scores[h.role][h.column] += 2
+				counted[h] = true
 			}
 		}
 	}
-	return all
+	return scores
 }
 
 // otherOwners returns the people that a row belongs to according to its other kinds of identifiers.
@@ -108,40 +91,31 @@ func (h hit) otherOwners(row []hit) (people []int) {
 	return people
 }
 
-// hitFinder looks up cells in the stored roster. It cleans each distinct cell once, because a gradebook is mostly repeated scores.
-type hitFinder struct{ byKey, byCell map[string][]hit }
-
-func newHitFinder(stored []Person) hitFinder {
-	finder := hitFinder{byKey: map[string][]hit{}, byCell: map[string][]hit{}}
+// hitFinder returns a lookup for a row's cells. It cleans each distinct cell once, because a gradebook is mostly repeated scores.
+func hitFinder(meter *budget.Meter, stored []Person) func(cells []string) []hit {
+	byKey, byCell := map[string][]hit{}, map[string][]hit{}
 	for i, p := range stored {
-		for _, role := range identifierRoles {
-			if identifier := p.identifier(role); identifier != "" {
-				key := LooseKey(identifier)
-				finder.byKey[key] = append(finder.byKey[key], hit{role: role, person: i, isShort: IsShortNumber(identifier)})
+		for k, identifier := range []string{p.ID, p.Email, p.Login, p.CanvasID} {
+			if key := LooseKey(identifier); identifier != "" {
+				byKey[key] = append(byKey[key], hit{role: identifierRoles[k], person: i, isShort: IsShortNumber(identifier)})
 			}
 		}
 	}
-	return finder
-}
-
-func (f hitFinder) find(meter *budget.Meter, cells []string) (hits []hit) {
-	for column, cell := range cells {
-		isTime := strings.Contains(cell, ":") && kindOf(cell) != Email
-		if cell == "" || len(cell) > MaxIdentifier || isTime {
-			continue
-		}
-		found, isCached := f.byCell[cell]
-		if !isCached {
-			meter.Spend(budget.Units(10 + len(cell)))
-			if identifier, valid := CleanIdentifier(unformatted(cell)); valid {
-				found = f.byKey[LooseKey(identifier)]
+	return func(cells []string) (hits []hit) {
+		for column, cell := range cells {
+			isTime := strings.Contains(cell, ":") && kindOf(cell) != Email
+			if _, isCached := byCell[cell]; !isCached && !isTime && len(cell) <= MaxIdentifier {
+				meter.Spend(budget.Units(10 + len(cell)))
+				byCell[cell] = nil
+				if identifier, valid := CleanIdentifier(unformatted(cell)); valid {
+					byCell[cell] = byKey[LooseKey(identifier)]
+				}
 			}
-			f.byCell[cell] = found
+			for _, h := range byCell[cell] {
+				h.column = column
+				hits = append(hits, h)
+			}
 		}
-		for _, h := range found {
-			h.column = column
-			hits = append(hits, h)
-		}
+		return hits
 	}
-	return hits
 }

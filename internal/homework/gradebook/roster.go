@@ -250,6 +250,9 @@ func OpenBest(ctx context.Context, raw []byte, entered Entered, previous Sheet) 
 			break
 		}
 		t.Suggest(entered, previous)
+		if len(t.Sheets) < 2 {
+			return t, nil
+		}
 		found, _ := t.Read()
 		if len(found.People) > most {
 			best, most = t, len(found.People)

@@ -282,7 +282,7 @@ func (k *knownIDs) isTotal(p Person) bool {
 
 // isTally reports whether a number counts the students or adds up their IDs, as a spreadsheet's row of totals does.
 func (k *knownIDs) isTally(id string) bool {
-	isCount := id == strconv.Itoa(k.students) && !k.shapes[shapeOf(id)]
+	isCount := id == strconv.Itoa(k.students) && (k.shortestNumber == 0 || len(id) < k.shortestNumber)
 	isSum := id == strconv.Itoa(k.sum) && !IsShortNumber(id)
 	return k.students > 1 && (isCount || isSum)
 }

@@ -93,6 +93,7 @@ func TestEveryRowIsAStudentOrReported(t *testing.T) {
 		{"Naam,ID\nAnn,260001\nBo,260002\nTotaal,2\n", "260001 260002 total@4"},
 		{"ID,Name\n260001,Ann\n260002,Bo\nTotaal,2\n", "260001 260002 total@4"},
 		{"Name,ID\nAnn,1\nBo,2\nCy,3\n", "1 2 3"},
+		{"ID\n0\n1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n", "0 1 2 3 4 5 6 7 8 9 10"},
 		{"学号,姓名\n1001,王芳\n共 1 人,\n", "1001 total@3"},
 		{"Student,ID,SIS User ID,SIS Login ID\nPoints Possible,,,\nAnn,,1001,alee\n\"Student, Test\",99,,3f9ac1\n", "1001 canvas@2 canvas@4"},
 	} {
@@ -191,6 +192,13 @@ func TestRostersStayWithinTheBudget(t *testing.T) {
 		if test.accepted {
 			if _, err := ReadRoster(budget.With(t.Context(), budget.Request), raw, either, sheet); err != nil {
 				t.Errorf("%s, uploaded again: %v", name, err)
+			}
+			table, err := OpenBest(budget.With(t.Context(), budget.Request), raw, either, sheet)
+			if err == nil {
+				_, err = table.Read()
+			}
+			if err != nil {
+				t.Errorf("%s, previewed: %v", name, err)
 			}
 		}
 		if test.accepted && len(people) != MaxRoster || !test.accepted && !errors.As(err, new(*RosterError)) {
