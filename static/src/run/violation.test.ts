@@ -9,7 +9,7 @@ import type { Event, Ground } from "../wire/protocol";
 import { state } from "./fixtures";
 import { Past } from "./past";
 import { reduce } from "./reducer";
-import { causes, contradiction, latest } from "./violation";
+import { causes, contradiction } from "./violation";
 
 const won = { kind: "role", from: "candidate", to: "leader", term: 1 } as const;
 const run: readonly Event[] = [
@@ -67,14 +67,6 @@ test("the diagram stretches to show both, and stays where it does already", () =
   const wide = moved(initial, { kind: "stretch", from: 100_000, to: 2_000_000 }, extent);
   assert.ok(wide.start < 100_000 && wide.start + wide.span > 2_000_000);
   assert.equal(moved(wide, { kind: "stretch", from: 300_000, to: 1_500_000 }, extent), wide);
-});
-
-test("of violations, one of the last instant is told that names two events", () => {
-  const [, , , leaders, logs] = run;
-  assert.ok(leaders?.kind === "violation" && logs?.kind === "violation");
-  assert.equal(latest([]), undefined);
-  assert.equal(latest([leaders, logs]), leaders);
-  assert.equal(latest([leaders, { ...logs, at: 160_000 }])?.property, "logMatching");
 });
 
 const fell = { seq: 1, at: 9, kind: "violation", property: "electionSafety" } as const;

@@ -1,6 +1,7 @@
 // What the story says about violations, and about rules that are off.
 
 import type { State } from "../../wire/protocol";
+import { mainViolation } from "../main-violation";
 import { inForce, leading } from "../membership";
 import { workingLeader } from "../reach";
 import type { Violation } from "../violation";
@@ -8,27 +9,16 @@ import { type Ending, end, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, type Plot, type Step, say, unsay } from "./plot";
 import { holds, newest } from "./requests";
 
-/** The guarantees that users rely on. The other properties only say that a server follows some rule. */
-const guarantees = ["electionSafety", "leaderCompleteness", "stateMachineSafety", "linearizability", "oneValueASlot"];
-
-/** One violation tends to cause many more, so the story tells the first that matters. */
-function gravest({ violations }: State): Violation | undefined {
-  return (
-    violations.find(({ property }) => guarantees.includes(property)) ??
-    violations.filter(({ at }) => at === violations[0]?.at).at(-1)
-  );
-}
-
 export function followSafety(plot: Plot, { event, after }: Step): Plot {
   if (event.kind === "wiped")
     return { ...plot, isUnsafe: true, wiped: [...new Set([...(plot.wiped ?? []), event.server])].sort() };
   if (event.kind === "forced" || event.kind === "ruleSet") return { ...plot, isUnsafe: true };
-  if (event.kind !== "violation" || gravest(after)?.seq !== event.seq) return plot;
+  if (event.kind !== "violation" || mainViolation(after.violations)?.seq !== event.seq) return plot;
   return say(unsay(plot, "violation"), { kind: "violation", event });
 }
 
 export function harm(plot: Plot, state: State): Ending | undefined {
-  const violation = gravest(state);
+  const violation = mainViolation(state.violations);
   const loss = lossOf(plot, state);
   const terms = state.servers.filter(({ role }) => role === "leader").map(({ currentTerm }) => currentTerm);
   const rivalry =
