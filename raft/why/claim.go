@@ -71,6 +71,7 @@ type Culprit struct {
 	Remedies []Remedy    `json:"remedies,omitempty"` // commands that end it, if it lasts
 
 	Requested bool `json:"requested,omitempty"` // it's a membership change that hasn't been committed
+	Explains  bool `json:"explains,omitempty"`  // the run's events show that it accounts for the outcome; only in a Record
 }
 
 // Replay is the run without an answer's culprits. It's the same as the real run before From. From then on, Actions

@@ -140,7 +140,7 @@ func TestCausesThatOnlyActTogether(t *testing.T) {
 		1200 "write","key":"x","value":"2","to":"S1"`, 2000)
 	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1}))
 	a := s.ask(why.Query{Question: why.Write, Operation: 2}, "S3's disk was slow (120 ms per write)", "The write took")
-	if short := i18n.For(i18n.English).Summary(&a); strings.Contains(short.Rule, "replay") || !strings.Contains(short.Tested, "In that replay, the request took 66 ms.") {
+	if short := i18n.For(i18n.English).Summary(&a); strings.Contains(short.Rule, "replay") || !strings.Contains(short.Tested, "the crash of S2, the request took 66 ms.") {
 		t.Errorf("the replay belongs in the experiment: %+v", short)
 	}
 	s.blames(a, "slowDisk S3", "down S2")

@@ -35,6 +35,29 @@ func TestViolationIsBlamedOnWhatCausedIt(t *testing.T) {
 	tell(t, 3, nil, harmless, 200).ask(violation, "is turned off", "No violation")
 }
 
+func TestViolationNamesTheGuaranteeThatIsVisiblyBroken(t *testing.T) {
+	const twoLeaders = `
+		1000 "wipe","server":"S2"
+		1000 "wipe","server":"S3"
+		1000 "partition","groups":[["S1"]]
+		1000 "restart","server":"S2"
+		1000 "restart","server":"S3"
+		1000 "timeout","server":"S2"
+		2000 "healAll"`
+	s := tell(t, 3, nil, twoLeaders, 2500)
+	if all := s.c.Violations(); all[len(all)-1].Property != "possibleMessages" {
+		t.Fatalf("the run ends with %+v", all[len(all)-1])
+	}
+	s.ask(why.Query{Question: why.Violation}, "S1 and S2 are leaders for term 1", "“Election Safety” was violated")
+	s.ask(why.Query{Question: why.Leader}, "“Election Safety” was violated")
+
+	s = tell(t, 3, nil, lostCommit, 4000)
+	first := s.ask(why.Query{Question: why.Violation})
+	if all := s.c.Violations(); first.Key == all[len(all)-1].Property {
+		t.Errorf("the answer is about the last of %+v", all)
+	}
+}
+
 func TestReadOfALostWriteIsNotRetried(t *testing.T) {
 	s := tell(t, 3, nil, lostCommit, 4000)
 	if a := s.ask(why.Query{Question: why.Read, Operation: 2}, "was violated", "S2 and S3 were wiped", "doesn't have entry 2"); len(advised(a)) > 0 {

@@ -1,7 +1,7 @@
 // Package whycheck verifies the answers of package why. It shares no code with that package: it reads an answer as
 // JSON, checks claims about the past against its own log of the run, claims about the present against the cluster, and
 // claims about the future and all advice by continuing the run, and causes by replaying it. Each claim is defined by what a
-// reader would take its sentence to mean.
+// reader would take its sentence to mean. CheckCard also reads the sentences of the card.
 package whycheck
 
 import (

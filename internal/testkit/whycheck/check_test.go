@@ -60,7 +60,8 @@ func encode(t testing.TB, v any) []byte {
 func sentences(a *why.Answer, lang string) []string {
 	p := i18n.For(lang).Of(a.Algorithm)
 	short := p.Summary(a)
-	all := []string{short.Lead, short.Rule, short.Advice, short.Tested, "Details:"}
+	card := p.Gist(a)
+	all := slices.Concat([]string{short.Lead, short.Rule, short.Advice, short.Tested, "Card:", card.Point}, card.Lines, []string{"Details:"})
 	if a.Path != nil {
 		bar := p.TimeBar(a.Path, 0)
 		all = append(all, bar.Title)
@@ -156,6 +157,7 @@ func TestRandomAnswers(t *testing.T) {
 				if name := unnamed(&a.Answer); name != "" {
 					problems = append(problems, "the short answer doesn't name "+name)
 				}
+				problems = append(problems, cardProblems(t, s.Run, &a.Answer)...)
 				texts.evaluate(t, s.Run, &a.Answer)
 				total.answers++
 				total.claims += report.Claims

@@ -112,15 +112,15 @@ func (r *Run) provedRead(c *claim, o *sim.Operation, e *event) bool {
 
 func (r *Run) failedTransfer(c *claim, started, aborted *event) bool {
 	during := r.past.before(aborted).after(started)
+	told := during.has(func(e *event) bool { return e.is(sim.Transferring, c.Server) && e.reason == "told" })
 	lost := during.has(func(e *event) bool {
 		ends := []string{e.from, e.to}
-		return e.kind == sim.Lost && e.reason == c.Reason && slices.Contains(ends, c.Server.String()) && slices.Contains(ends, c.Peer.String())
+		isBetween := slices.Contains(ends, c.Server.String()) && slices.Contains(ends, c.Peer.String())
+		return c.cites(e) && e.kind == sim.Lost && e.reason == c.Reason && isBetween && (!told || e.name == "TimeoutNow")
 	})
-	told := during.has(func(e *event) bool { return e.is(sim.Transferring, c.Server) && e.reason == "told" })
 	startFits := started.is(sim.Transferring, c.Server) && started.Peer == c.Peer
 	endFits := aborted.is(sim.Transferring, c.Server) && aborted.reason == "aborted" && c.Span == aborted.at-started.at
-	stalled := c.Reason == "slow" && told || c.Reason == "behind" && !told
-	return startFits && endFits && (lost || stalled)
+	return startFits && endFits && (c.Reason == "" || lost || c.Reason == "behind" && !told)
 }
 
 // hasSplitBallots verifies that a majority has a value, but that no majority has it from the same ballot.

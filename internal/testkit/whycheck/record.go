@@ -12,6 +12,8 @@ import (
 type record struct {
 	Ends   []claim
 	Faults []culprit
+
+	EndExplains bool
 }
 
 // reign is a leadership, with the event that ended it: the leader's own, or the election of the next leader.

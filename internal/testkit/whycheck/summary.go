@@ -146,8 +146,7 @@ func (p *present) fitsPrinciple(a *answer, c *claim) bool {
 		if won == nil || won.server != c.Server || won.Term != c.Term || !p.wonWith(&first, won) {
 			return false
 		}
-		termsWithoutWinner := c.Term - p.past.before(won).last(wins).Term - 1
-		return uint64(termsWithoutWinner) == c.Count
+		return p.failedElections(won) == c.Count
 	case "heartbeat":
 		return 2*c.Heartbeat > c.Span && p.wasSet(a, timers)
 	case "roundTrip":
@@ -159,6 +158,24 @@ func (p *present) fitsPrinciple(a *answer, c *claim) bool {
 		return p.server(c.Server).leads() && p.isTripToMajority(c.Server, c.RoundTrip)
 	}
 	return false
+}
+
+// failedElections counts the terms that began between the previous leader's own end and a win, and that lie between theirs.
+func (r *Run) failedElections(won *event) (n uint64) {
+	all := r.reigns()
+	previous := all[len(all)-2]
+	seen := map[raft.Term]bool{}
+	for i := range r.past.before(won) {
+		e := &r.past[i]
+		if !e.becomes(raft.Candidate) || seen[e.Term] {
+			continue
+		}
+		seen[e.Term] = true
+		if e.seq > previous.end.seq && previous.won.Term < e.Term && e.Term < won.Term {
+			n++
+		}
+	}
+	return n
 }
 
 // wasSet reports whether a server had matching settings at some moment between an answer's first cause and its outcome.

@@ -54,23 +54,24 @@ type Campaign struct {
 type Transfer struct {
 	To               raft.NodeID
 	Started, Aborted answer.Citation
-	// Obstacle is why the transfer hasn't finished. It's "cut", "loss" or "down" if a message was lost. Otherwise it's
-	// "behind" until the leader has told the target to start an election, and "slow" from then on.
-	Obstacle string
+	// Lost is the lost message that stopped it, if any: the leader's TimeoutNow, or the last one between the two servers if
+	// the leader never sent that.
+	Lost lostMessage
+	Told bool // the target's log was complete, so the leader sent TimeoutNow
 }
 
 func (h *History) observeTransfer(e *sim.Event) {
 	switch t := &h.Transfer; e.Fact.Reason {
 	case raft.ReasonStarted:
-		*t = Transfer{To: e.Fact.Peer, Started: citation(e), Obstacle: "behind"}
+		*t = Transfer{To: e.Fact.Peer, Started: citation(e)}
 		t.Started.What, t.Started.Server = "transfer", t.To
 	case raft.ReasonTold:
-		t.Obstacle = "slow"
+		t.Told = true
 	case raft.ReasonAborted:
 		t.Aborted = citation(e)
 		for _, m := range []lostMessage{h.lastLost[t.To][e.Server], h.lastLost[e.Server][t.To]} {
-			if m.Event.Seq > t.Started.Seq && slices.Contains([]string{"cut", "loss", "down"}, m.Reason) {
-				t.Obstacle = m.Reason
+			if !t.Told && m.Event.Seq > t.Started.Seq {
+				t.Lost = m
 			}
 		}
 	}
@@ -97,6 +98,9 @@ func (h *History) observeLink(e *sim.Event) {
 		if hasEntries && (e.Reason == "cut" || e.Reason == "loss") {
 			h.Lags[to].Missed = h.lastLost[from][to]
 		}
+	}
+	if m.Raft.Kind == raft.TimeoutNow && e.Kind != sim.Sent && !h.Transfer.Aborted.Exists() {
+		h.Transfer.Lost = h.lastLost[from][to]
 	}
 }
 
@@ -190,6 +194,16 @@ func (h *History) LeaderOf(term raft.Term) int {
 		}
 	}
 	return -1
+}
+
+// FailedElections counts the elections that began after a leadership had ended, and before the term of the next leader.
+func (h *History) FailedElections(l *Leadership, next raft.Term) (count uint64) {
+	for term, c := range h.firstCampaign {
+		if l.Term < term && term < next && l.Ended.Exists() && c.Started.Seq > l.Ended.Seq {
+			count++
+		}
+	}
+	return count
 }
 
 // EndedBy returns when a leadership ended, but no later than at.

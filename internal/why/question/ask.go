@@ -82,7 +82,7 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 }
 
 func explainViolation(v *view.View, a *answer.Answer) {
-	switch x, found := v.History.LastViolation(), v.Cluster.Violations(); {
+	switch x, found := v.History.MainViolation(), v.Cluster.Violations(); {
 	case x != nil:
 		a.Code, a.Facts = "violated", x.Facts()
 		a.Cite("violated", a.Facts, x.Event)

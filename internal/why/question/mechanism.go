@@ -112,11 +112,20 @@ func describeBallots(v *view.View, a *answer.Answer, e raft.Entry, conf *raft.Co
 
 // tellFailedTransfer says so if the leader has recently given up a transfer, and no other leader has followed.
 func tellFailedTransfer(v *view.View, a *answer.Answer) {
-	if t := v.History.Transfer; t.Started.Exists() && t.Aborted.Exists() && t.Aborted.At >= v.Now-v.Window() {
-		f := answer.Facts{
-			Server: t.Aborted.Server, Peer: t.To, Reason: t.Obstacle,
-			At: t.Aborted.At, Span: t.Aborted.At - t.Started.At, Rule: raft.RuleTransferAborts.String(),
-		}
-		a.Cite("transferFailed", f, t.Started, t.Aborted)
+	t := v.History.Transfer
+	if !t.Started.Exists() || !t.Aborted.Exists() || t.Aborted.At < v.Now-v.Window() {
+		return
 	}
+	f := answer.Facts{
+		Server: t.Aborted.Server, Peer: t.To,
+		At: t.Aborted.At, Span: t.Aborted.At - t.Started.At, Rule: raft.RuleTransferAborts.String(),
+	}
+	events := []answer.Citation{t.Started, t.Aborted}
+	if slices.Contains([]string{"cut", "loss", "down"}, t.Lost.Reason) {
+		f.Reason = t.Lost.Reason
+		events = slices.Insert(events, 1, t.Lost.Event)
+	} else if !t.Told {
+		f.Reason = "behind"
+	}
+	a.Cite("transferFailed", f, events...)
 }

@@ -1,0 +1,64 @@
+package why_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplayground/raft/sim"
+	"raftplayground/raft/why"
+	"raftplayground/web/i18n"
+)
+
+func withPreVote(c *sim.Config) { c.PreVote = true }
+
+func TestFailedTransferHasAReasonOnlyWithAnEvent(t *testing.T) {
+	for name, c := range map[string]struct {
+		script, want string
+		events       int
+	}{
+		"frozen": {`
+			1000 "freeze","server":"S2"
+			1010 "transfer","to":"S2"`, "S2 didn't take over in time", 2},
+		"frozen, and cut off later": {`
+			1000 "freeze","server":"S2"
+			1010 "transfer","to":"S2"
+			1050 "cut","from":"S1","to":"S2"`, "S2 didn't take over in time", 2},
+		"briefly cut off": {`
+			1000 "cut","from":"S1","to":"S2"
+			1000 "transfer","to":"S2"
+			1140 "healAll"`, "the link between them was cut", 3},
+		"down and behind": {`
+			500 "crash","server":"S2"
+			600 "write","key":"x","value":"1","to":"S1"
+			1000 "transfer","to":"S2"`, "because S2 was down", 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := tell(t, 3, withPreVote, c.script, 2000).ask(why.Query{Question: why.Change}, c.want)
+			if len(a.Lead.Events) != c.events {
+				t.Errorf("%s cites %s, want %d events", a.Lead.Code, text(a.Lead.Events), c.events)
+			}
+		})
+	}
+}
+
+func TestElectionsBeforeTheChangeAreNotCounted(t *testing.T) {
+	a := tell(t, 5, nil, `
+		500 "partition","groups":[["S5"]]
+		600 "removeServer","server":"S5"
+		3000 "healAll"
+		3000 "timeout","server":"S5"`, 3500).ask(why.Query{Question: why.Change})
+	lead := i18n.For(i18n.English).Summary(&a)
+	if !strings.Contains(lead.Lead, "stepped down") || strings.Contains(lead.Rule, "attempts had no winner") {
+		t.Errorf("got %+v", lead)
+	}
+}
+
+func TestVotesAreCountedOnlyForAShortage(t *testing.T) {
+	a := tell(t, 3, nil, `
+		500 "disk","server":"S2","write":3600000000
+		1000 "crash","server":"S1"`, 3000).ask(why.Query{Question: why.Leader}, "S2's disk is hung")
+	if slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == "votes" }) {
+		t.Errorf("S2 can't ask for votes, but got %s", text(a.Claims))
+	}
+}
