@@ -155,6 +155,16 @@ test("an embedded lesson needs one Start, and resumes after a reload, in another
   await later.close();
 });
 
+alone("an embed with its page's origin undoes that page's height: auto", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/privacy`);
+  const body = `<!doctype html><html lang="en"><title>Notes</title><style>iframe { height: auto }</style><main><h1>Notes</h1>
+    <iframe src="embed/election" title="A lesson" width="100%" height="600"></iframe></main>`;
+  await page.route("**/notes", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${program.url}/notes`);
+  assert.equal(await page.locator("iframe").evaluate(({ clientHeight }) => clientHeight), 600);
+  await page.goto(`${program.url}/privacy`);
+});
+
 test("an embed holds nobody: one Back leaves its page, a clicker turns the slides, and it has their light or dark", async (stage) => {
   const script = `<style>.dark { background: #1b1b1d; color: white }</style><script src="${stage.program.url}/embed.js"></script>
     <script>const slides = []; addEventListener("message", ({ data }) => typeof data === "string" && slides.push(JSON.parse(data).method));</script>`;

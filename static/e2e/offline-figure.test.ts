@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before } from "node:test";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { launch } from "./support/chromium";
@@ -78,6 +78,25 @@ test("a figure of a time range has only those chapters, and plays them", async (
     assert.match(await page.locator("[data-current]").innerText(), /\p{Script=Han}/u);
     assert.equal(await page.evaluate(() => document.body.scrollWidth), 360);
   });
+});
+
+test("a figure undoes its page's height: auto, and asks a deck that has just opened for its keys", async () => {
+  const context = await newContext(browser, { offline: true });
+  const page = await context.newPage();
+  const notes = `<!doctype html><style>iframe { height: auto } #chosen { height: 450px }</style>
+    <script>onmessage = ({ data }) => document.body.dataset.asked = JSON.parse(data).method</script>
+    <iframe src="figure.html" height="600"></iframe>
+    <iframe src="figure.html" height="600" id="chosen"></iframe>
+    <div hidden><iframe src="figure.html" height="500"></iframe></div>`;
+  await page.route("**/notes/", (route) => route.fulfill({ contentType: "text/html", body: notes }));
+  await page.route("**/figure.html", (route) => route.fulfill({ path: fileURLToPath(whole) }));
+  await page.goto("http://localhost/notes/");
+  await page.locator("body[data-asked=startEmbeddedContent]").waitFor();
+  await page.locator("div").evaluate((tab) => tab.removeAttribute("hidden"));
+  await page.locator("div iframe[style]").waitFor();
+  const heights = await page.locator("iframe").evaluateAll((frames) => frames.map(({ clientHeight }) => clientHeight));
+  assert.deepEqual(heights, [600, 450, 500]);
+  await context.close();
 });
 
 test("without JavaScript a figure is pictures with captions", async () => {

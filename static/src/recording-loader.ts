@@ -2,6 +2,7 @@
 // file (see internal/export/figure). If that fails, the chapters appear as stills.
 
 import { reloadAfterUpgrade } from "./browser/upgrade";
+import { keepFrameHeight } from "./embed/frame-height";
 import { followTheme } from "./embed/page-theme";
 import { fetch } from "./wire/fetch";
 
@@ -16,19 +17,23 @@ function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>, re
   document.head.append(Object.assign(document.createElement("script"), script, { recording, onerror }));
 }
 
-function downloadInView(src: string, url: string): void {
-  reloadAfterUpgrade(src);
+function onceInView(then: () => void): void {
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     observer.disconnect();
+    then();
+  });
+  addEventListener("DOMContentLoaded", () => observer.observe(document.body));
+}
+
+function downloadInView(src: string, url: string): void {
+  reloadAfterUpgrade(src);
+  onceInView(() => {
     const recording = fetch(url)
       .catch(() => fetch(url))
       .then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
     run({ src }, recording);
-    // If a deck opens at this slide, reveal.js announces it before the frame has loaded. This asks it to do so again.
-    if (!root.hasAttribute("data-slide")) parent.postMessage('{"method":"startEmbeddedContent"}', "*");
   });
-  addEventListener("DOMContentLoaded", () => observer.observe(document.body));
   parent.postMessage({ type: "raft.server", reachable: true }, "*");
 }
 
@@ -70,10 +75,15 @@ function followSlides(): void {
     const end = performance.now() + 2_500;
     asking = setInterval(() => (performance.now() < end ? document.hasFocus() || focus() : stop()), 30);
   });
+  // If a deck opens at this slide, reveal.js announces it before the frame has loaded. This asks it to do so again.
+  onceInView(() => {
+    if (!root.hasAttribute("data-slide")) parent.postMessage('{"method":"startEmbeddedContent"}', "*");
+  });
 }
 
 root.dataset["script"] = "";
 root.toggleAttribute("data-framed", parent !== window);
+keepFrameHeight();
 followTheme();
 followSlides();
 if (player && source) downloadInView(player, source);

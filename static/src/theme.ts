@@ -8,10 +8,12 @@ import { wireSiteMenu } from "./browser/site-menu";
 import { recall } from "./browser/storage";
 import { chosenTheme, showTheme } from "./browser/theme";
 import { surviveTranslation } from "./browser/translation";
+import { keepFrameHeight } from "./embed/frame-height";
 import { beforeScripts } from "./page/before-scripts";
 import { arrange } from "./views/arrangement/arrange";
 import { showArrangement, usualSituation } from "./views/arrangement/show";
 
+keepFrameHeight();
 // A page in another one has the theme that it was embedded with.
 const embedded = document.documentElement.dataset["theme"] !== undefined;
 // A lesson has a layout of its own, whatever was chosen in the playground.
