@@ -86,6 +86,11 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
   const seconds = Number(/dur="(\d+)s"/.exec(svg)?.[1]);
   assert.ok(frames > 16, "a vote request and its reply get eight frames each");
 
+  await dialog.locator("[data-act=story]").click();
+  await dialog.locator("input[name=title]").fill("First election");
+  await dialog.locator("[data-act=export]").click();
+  assert.equal((await saved(dialog.getByRole("button", { name: "SVG" }))).name, "first-election-light.svg");
+
   // The browser's own decoders read both. A file URL is a secure context, which ImageDecoder needs.
   await fromDisk(dialog.page(), async (page) => {
     const decoded = (await page.evaluate(

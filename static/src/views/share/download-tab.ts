@@ -6,12 +6,12 @@ import { download } from "../../browser/download-url";
 import { save } from "../../browser/png";
 import { address } from "../../wire/address";
 import { sessionUrl } from "../../wire/request";
-import { filePreviewFragment, pageLanguage } from "../../wire/story";
+import { filePreviewFragment, pageLanguage, textIn } from "../../wire/story";
 import { canEncodeWebm, saveFilm } from "./film-encoders";
 import { type Action, type Host, type Pane, radios } from "./frame";
 import { fileUrl, filmQuery, type Picture, pictureName, pictureUrl, storyUrl, themes } from "./links";
 import { pagePreview, pageTheme } from "./preview";
-import type { Captioned } from "./shared-story";
+import { type Captioned, draft } from "./shared-story";
 import { StepGoals } from "./step-goals";
 import { type Stretch, StretchLine } from "./stretch";
 
@@ -98,7 +98,8 @@ export class DownloadTab {
       ${this.#checkbox(host, "legend")}
       ${chosen.picture === "spacetime" ? [this.#checkbox(host, "heartbeats"), this.#rangeField(host)] : nothing}
     `;
-    const press = url ? () => void this.#save(host, url, pictureName(chosen, format), format) : undefined;
+    const name = (isFilm && titledName(host, chosen.theme, format)) || pictureName(chosen, format);
+    const press = url ? () => void this.#save(host, url, name, format) : undefined;
     const cancel = { label: t("ui.share.cancel"), press: () => this.#finish(host, "") };
     const actions = [
       { label: t("ui.share.download", { format: formatNames[format] }), press },
@@ -181,6 +182,12 @@ export class DownloadTab {
     this.#job = undefined;
     say(status);
   }
+}
+
+/** An animation of a story with a title is named like the story's figure file. */
+function titledName({ story }: Host, theme: string, format: string): string | undefined {
+  if (!textIn(draft.choices.title, pageLanguage())) return undefined;
+  return story?.figure?.replace(/\.html$/, `-${theme}.${format}`);
 }
 
 function figure(host: Host): Pane {
