@@ -118,7 +118,7 @@ func parse(raw []byte) (s Story, err error) {
 	var head struct{ Story, Scenario json.RawMessage }
 	if json.Unmarshal(raw, &head) != nil || head.Story == nil && head.Scenario == nil {
 		s.Version = Version
-		s.Scenario, err = sim.ParseScenario(raw)
+		s.Scenario, err = parseScenario(raw)
 		return s, err
 	}
 	switch {
@@ -129,7 +129,7 @@ func parse(raw []byte) (s Story, err error) {
 	case head.Scenario == nil:
 		return s, errors.New(`"scenario" is missing; add the run that the story shows`)
 	}
-	if raw, err = withoutUnits(raw); err != nil {
+	if raw, err = withoutUnits(raw, ""); err != nil {
 		return s, err
 	}
 	file := struct {

@@ -112,6 +112,14 @@ func TestTimesCanHaveUnits(t *testing.T) {
 	}
 }
 
+func TestAScenariosTimesCanHaveUnits(t *testing.T) {
+	s := parsed(t, `{"version": 1, "seed": 7, "config": {"electionTimeout": ["200ms", 400000]}, "until": "1.2s",
+		"actions": [{"at": "400ms", "do": "write", "key": "x", "value": "1s"}]}`).Scenario
+	if write := s.Actions[0]; s.Until != 1_200_000 || write.At != 400_000 || *write.Value != "1s" {
+		t.Errorf("got %+v", s)
+	}
+}
+
 func TestAStoryInMillisecondsHasAWarning(t *testing.T) {
 	for text, want := range map[string]bool{handwritten: false, strings.NewReplacer("399999", "399", "900000", "900").Replace(handwritten): true} {
 		stills, _, err := parsed(t, text).Record(t.Context(), i18n.For(i18n.English))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
 
@@ -17,7 +18,8 @@ var timeFields = regexp.MustCompile(`^\.(from|(switch\.)?chapters\.until|scenari
 	`(actions|config)\.(electionTimeout|heartbeat|latency|jitter|diskWrite|clientTimeout)))$`)
 
 // withoutUnits replaces times such as "600ms" in valid JSON with microseconds. Everything stays on its line, for error messages.
-func withoutUnits(raw []byte) ([]byte, error) {
+// root is the path of that JSON in a story, such as ".scenario".
+func withoutUnits(raw []byte, root string) ([]byte, error) {
 	var out []byte
 	copied := 0
 	decoder := json.NewDecoder(bytes.NewReader(raw))
@@ -54,8 +56,20 @@ func withoutUnits(raw []byte) ([]byte, error) {
 		_, err = decoder.Token()
 		return err
 	}
-	err := walk("")
+	err := walk(root)
 	return append(out, raw[copied:]...), err
+}
+
+// parseScenario reads a file that has only a scenario, whose times may have units.
+func parseScenario(raw []byte) (sim.Scenario, error) {
+	if !json.Valid(raw) {
+		return sim.ParseScenario(raw) // for its description of the syntax error
+	}
+	raw, err := withoutUnits(raw, ".scenario")
+	if err != nil {
+		return sim.Scenario{}, fmt.Errorf("scenario: %w", err)
+	}
+	return sim.ParseScenario(raw)
 }
 
 // checkUnits returns the catalog key of a warning if the file's times were probably meant as milliseconds.
