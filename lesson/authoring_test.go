@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -174,6 +175,43 @@ func TestGuidesListEveryControl(t *testing.T) {
 				if name := example.Replace(label(lang, key)); !strings.Contains(string(guide), "**"+name+"**") {
 					t.Errorf("%s doesn't list **%s**", file, name)
 				}
+			}
+		}
+	}
+}
+
+func TestATimeThatLacksItsUnitHasAWarning(t *testing.T) {
+	for _, c := range []struct{ old, new, want string }{
+		{"until: 1s", "until: 400", "draft/lesson.yaml:4: until: 400 has no unit, so it means 400 microseconds; write 400ms"},
+		{"until: 1s", "until: 2000", ":4: until: 2000 has no unit"},
+		{"at: 1ms", "at: 50", ":10: at: 50 has no unit"},
+		{"config: {", "config: {clientTimeout: 2000, ", ":4: clientTimeout: 2000 has no unit"},
+		{"until: 1s", "until: 1s, actions: [{at: 300, do: crash, server: S1}]", ":4: at: 300 has no unit"},
+		{"until: 1s", "until: 400000", ""},
+		{"until: 1s", "until: 400us", ""},
+		{"at: 1ms", "at: 0", ""},
+		{"config: {", "config: {latency: 500, jitter: 50, diskWrite: 20, ", ""},
+	} {
+		l, problems := draft(c.old, c.new)
+		if l == nil {
+			t.Fatalf("%s: %s", c.new, problems)
+		}
+		if got := l.Warnings("draft").Error(); (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.new, got, c.want)
+		}
+	}
+}
+
+func TestAConditionWithACommaBetweenBracesNeedsQuotes(t *testing.T) {
+	const goal = "id: elected\n        on: [role]\n        if: 'event.to == \"leader\"'"
+	for _, condition := range []string{`value("S1", "x") == "1"`, `count(servers, .up) == 2`, `event.to in ["leader", "candidate"]`} {
+		for old, entry := range map[string]string{goal: "{id: elected, on: [role], if: %s}", "{wait: 2s}": "{until: %s, within: 2s}"} {
+			_, problems := draft(old, fmt.Sprintf(entry, condition))
+			if first, _, _ := strings.Cut(problems, "\n"); !strings.HasSuffix(first, quoteAdvice) {
+				t.Errorf("%s in %s: %s", condition, entry, problems)
+			}
+			if l, problems := draft(old, fmt.Sprintf(entry, "'"+condition+"'")); l == nil {
+				t.Errorf("%s in quotes: %s", condition, problems)
 			}
 		}
 	}

@@ -19,9 +19,9 @@ func (l *Lesson) Check(folder string) Problems {
 // Warnings returns what would be a problem if older lessons didn't have to keep passing Check.
 func (l *Lesson) Warnings(folder string) Problems {
 	if l.cards {
-		return l.checkFigures(folder, (*fileReader).drawnObjects)
+		return slices.Concat(l.warnings, l.checkFigures(folder, (*fileReader).drawnObjects))
 	}
-	return l.laterChecks(folder)
+	return slices.Concat(l.warnings, l.laterChecks(folder))
 }
 
 func (l *Lesson) checkAll(folder string) Problems {

@@ -1,8 +1,11 @@
 package lesson
 
 import (
+	"fmt"
 	"slices"
 	"time"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // timeFields are the fields of scenarios and commands that hold microseconds.
@@ -25,4 +28,28 @@ func withMicros(field string, value any) any {
 		}
 	}
 	return value
+}
+
+// leastMicros has the smallest number that an author is likely to mean as microseconds. A smaller value of another field is
+// either invalid or, like that of a disk write, realistic.
+var leastMicros = map[string]int{"until": 10_000, "clientTimeout": 10_000, "at": 1000, "by": 1000}
+
+// warnOfMissingUnits warns of each time in a value that was surely meant as milliseconds or seconds. field is the value's name.
+func (r *fileReader) warnOfMissingUnits(field string, n *yaml.Node) {
+	switch n.Kind {
+	case yaml.MappingNode:
+		for i := 0; i+1 < len(n.Content); i += 2 {
+			r.warnOfMissingUnits(n.Content[i].Value, n.Content[i+1])
+		}
+	case yaml.SequenceNode:
+		for _, item := range n.Content {
+			r.warnOfMissingUnits(field, item)
+		}
+	case yaml.ScalarNode:
+		var micros int
+		if n.Decode(&micros) == nil && 0 < micros && micros < leastMicros[field] {
+			reason := fmt.Sprintf("%s: %d has no unit, so it means %[2]d microseconds; write %[2]dms, or %[2]dus if you mean that", field, micros)
+			r.warnings = append(r.warnings, Problem{r.name, n.Line, reason})
+		}
+	}
 }

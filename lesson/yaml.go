@@ -18,6 +18,7 @@ type fileReader struct {
 	name     string
 	source   []byte // the YAML that was parsed
 	problems Problems
+	warnings Problems
 	tested   bool // see Options
 }
 
@@ -70,6 +71,8 @@ func (r *fileReader) fields(n *yaml.Node, what string, known ...string) []field 
 		key, value := n.Content[i], resolve(n.Content[i+1])
 		twice := slices.ContainsFunc(all, func(f field) bool { return f.name == key.Value })
 		switch {
+		case isRestOfCondition(n, key):
+			r.report(key.Line, "%s: the comma before %q ends a condition between { and }; %s", what, key.Value, quoteAdvice)
 		case twice:
 			r.report(key.Line, "%s: duplicate field %q", what, key.Value)
 		case len(known) > 0 && !slices.Contains(known, key.Value):

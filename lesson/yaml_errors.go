@@ -15,7 +15,7 @@ const quoteAdvice = "put the value in single quotes"
 var yamlAdvice = []struct{ phrase, advice string }{
 	{"tab character", "indent with spaces, not tabs"},
 	{"expected ',' or ']'", "a list that starts with [ is missing a comma or its closing ]"},
-	{"expected ',' or '}'", "a group of fields that starts with { is missing a comma or its closing }"},
+	{"expected ',' or '}'", "a group of fields that starts with { is missing a comma or its closing }; if a condition in it contains a comma or a bracket, " + quoteAdvice},
 	{"mapping values", `check the indentation; if a value contains ": ", ` + quoteAdvice},
 	{"expected ':'", "a field name must be followed by a colon and a space"},
 	{"expected key", "check the indentation of this block, and that no text follows a closing quote"},
@@ -58,6 +58,12 @@ func explainYAML(raw []byte, err error) (line int, reason string) {
 		}
 	}
 	return line, "invalid YAML: check the indentation, brackets and quotes near this line"
+}
+
+// isRestOfCondition reports whether a key of a mapping is really the end of the value before it. Between { and }, YAML ends an
+// unquoted value at the first comma, even in a call such as count(servers, .up).
+func isRestOfCondition(mapping, key *yaml.Node) bool {
+	return mapping.Style&yaml.FlowStyle != 0 && strings.Count(key.Value, ")") > strings.Count(key.Value, "(")
 }
 
 // startsWithBang reports whether a value is written with an unquoted leading "!". YAML silently drops that character,
