@@ -2,7 +2,6 @@
 // unless a third follows, and so does one that wins.
 
 import type { EventOf, Message, Micros, ServerName } from "../../wire/protocol";
-import type { Mark } from "./chart";
 import type { Folds } from "./folds";
 
 /** A server's attempt, from its timeout on. A tentative one is drawn, but will be folded if another attempt follows. */
@@ -13,6 +12,9 @@ export type Election = {
   term?: number | undefined;
   state: "drawn" | "tentative" | "folded";
 };
+
+/** The mark of an election timeout. */
+type Timeout = { readonly start: Micros; readonly event: { readonly reason?: string }; isIdle?: boolean };
 
 type Streak = {
   readonly firstTerm: number;
@@ -28,7 +30,7 @@ export class Elections {
   /** The election of the request that each link last delivered. A refusal's term doesn't tell which one it answers. */
   readonly #asked = new Map<string, Election | undefined>();
   /** The timeout of each server that hasn't campaigned since. */
-  readonly #timeouts = new Map<ServerName, Mark>();
+  readonly #timeouts = new Map<ServerName, Timeout>();
   #streak: Streak | undefined;
 
   constructor(folds: Folds) {
@@ -36,7 +38,7 @@ export class Elections {
   }
 
   /** A timeout is idle until its server campaigns, which a learner or a removed server doesn't. One that is forced is news. */
-  timeOut(server: ServerName, mark: Mark): void {
+  timeOut(server: ServerName, mark: Timeout): void {
     const isForced = mark.event.reason === "forced";
     mark.isIdle = !isForced;
     this.#timeouts.set(server, mark);

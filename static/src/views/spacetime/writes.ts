@@ -1,7 +1,32 @@
 // Follows the visitor's writes through the logs: where each is committed, and where a copy of it is overwritten.
 
-import type { Entry, Event, EventOf, Server, ServerName } from "../../wire/protocol";
-import type { Call, Mark, Point } from "./chart";
+import type { Span } from "../../run/spans";
+import type { Entry, Event, EventOf, Micros, Server, ServerName } from "../../wire/protocol";
+
+/** Call is a client's operation, from its invocation to its return. */
+export type Call = Span & {
+  end: Micros;
+  readonly seq: number;
+  endSeq?: number;
+  readonly id: number;
+  readonly client: string;
+  readonly text: string;
+  readonly op: string;
+  readonly stale: boolean;
+  readonly isWorkload: boolean;
+  outcome: "pending" | "ok" | "unknown";
+  /** Where it takes effect: all clients see the cluster as if every call happened at its point. */
+  point?: Point;
+  /** Where a server first removed a copy of it from its log. */
+  overwritten?: Point;
+  /** Where a server first removed its committed entry. */
+  lost?: Point;
+  isCommitted?: boolean;
+  /** A compare-and-set that found another value. */
+  isMismatch?: boolean;
+};
+
+export type Point = { readonly at: Micros; readonly seq: number };
 
 /** An entry that carries a write. `wasCommitted` is set if that very entry was removed after its commit. */
 export type Copy = { readonly call: Call; readonly entry: Entry; readonly wasCommitted?: boolean };
@@ -21,7 +46,13 @@ export function outcomeOf(call: Call): Outcome | undefined {
 }
 
 /** The writes that a mark names. Removing a spare copy of a write that succeeded, earlier or later, loses nothing. */
-export function writesOf({ kind, copies = [] }: Mark): readonly Call[] {
+export function writesOf({
+  kind,
+  copies = [],
+}: {
+  readonly kind: string;
+  readonly copies?: readonly Copy[];
+}): readonly Call[] {
   const isSpare = ({ call, wasCommitted }: Copy): boolean => !wasCommitted && hasSucceeded(call);
   const named = kind === "commit" ? copies : copies.filter((copy) => !isSpare(copy));
   return [...new Set(named.map(({ call }) => call))];
