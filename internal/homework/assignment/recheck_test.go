@@ -35,11 +35,12 @@ func TestRecheckCreditsWhatAStoredRunReached(t *testing.T) {
 		before := c.entry(code).Score
 		time.Sleep(2 * time.Hour)
 
-		credited, err := c.Recheck(t.Context())
-		c.must(err)
+		stop := c.StartRecheck(quiet)
+		synctest.Wait()
+		stop()
 		after := c.entry(code).Score
-		if credited != 1 || after.Reached != before.Reached+1 || after.Late != 0 {
-			t.Errorf("credited %d goals, and the score went from %+v to %+v", credited, before, after)
+		if after.Reached != before.Reached+1 || after.Late != 0 {
+			t.Errorf("the score went from %+v to %+v", before, after)
 		}
 		if credited, err := c.Recheck(t.Context()); credited != 0 || err != nil {
 			t.Errorf("a second recheck credited %d goals: %v", credited, err)
