@@ -64,7 +64,7 @@ for (const [width, height, lang] of [
       await v.open("timeline");
       const follow = { name: words("ui.spacetime.follow") };
       await v.page.getByRole("button", { ...follow, pressed: false }).waitFor();
-      await v.page.getByRole("button", { name: "Write x" }).click();
+      await v.press("1", "k");
       await v.page.getByRole("button", { ...follow, pressed: true }).waitFor();
     }
     await v.page.reload();
