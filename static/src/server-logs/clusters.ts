@@ -101,8 +101,14 @@ function serversOf(logs: readonly Log[], names: Names, family: Family): Server[]
   const deduce = (log: Log): string | undefined => {
     if (!logs.some(({ entries }) => entries.some(({ fact }) => fact?.role === "leader"))) return undefined;
     const named = new Set(peersOf(log));
-    const others = [...unclaimed].filter((id) => !named.has(id));
-    return others.length === 1 && named.size >= 2 ? others[0] : undefined;
+    const [only, ...more] = [...unclaimed].filter((id) => !named.has(id));
+    if (only === undefined || more.length > 0 || named.size < 2) return undefined;
+    // That server may be in another cluster, unless a log that names it has a server in common with this one.
+    const connects = (other: Log): boolean => {
+      const peers = peersOf(other);
+      return peers.includes(only) && [other.id ?? "", ...peers].some((id) => named.has(id));
+    };
+    return logs.some(connects) ? only : undefined;
   };
 
   const logsBy = new Map<Server, Log[]>();

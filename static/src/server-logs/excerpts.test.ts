@@ -149,6 +149,23 @@ test("a log without a name doesn't hand leadership to a server that it may belon
   assert.deepEqual(titles(misses("kv3") + wins, follower), ["replaced kv3:8201,1.log"]);
 });
 
+test("a log without a name isn't assigned by elimination to a server of another cluster", () => {
+  const log = (...lines: string[]): string =>
+    lines.map((line) => `2026-01-01T10:00:10.000Z [INFO]  nomad.raft: ${line}\n`).join("");
+  const leads = log("entering leader state", "failed to heartbeat to: peer=a1:1", "failed to heartbeat to: peer=a2:1");
+  const other = (self: string): string =>
+    log(
+      "heartbeat timeout reached, starting election: last-leader-addr=b2:1",
+      `entering candidate state: node="Node at ${self} [Candidate]" term=8`,
+    );
+  const owners = (account: Account | undefined): string[] =>
+    account?.clusters.flatMap(({ servers }) => servers.filter(({ hasLog }) => hasLog).map(({ id }) => id)) ?? [];
+  // The server that the leader's log never names is its own, but only if the other log is from its cluster.
+  const self = (id: string): string => log(`entering follower state: follower="Node at ${id} [Follower]"`);
+  assert.ok(owners(read(leads, other("a1:1"), self("a2:1"))).includes("b2:1"));
+  assert.ok(!owners(read(leads, other("b1:1"), self("a2:1"))).includes("b2:1"));
+});
+
 test("an election answers an earlier complaint that there is no leader", () => {
   const account = timed(
     '[ERROR] agent.anti_entropy: failed to sync remote state: error="No cluster leader"',
