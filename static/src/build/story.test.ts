@@ -12,7 +12,7 @@ import { translator } from "../words/i18n";
 import { Program } from "./engine/program";
 import { type Replay, replay } from "./engine/replay";
 import { extrasOf, scenariosOf, stages } from "./engine/stages";
-import { advice, headline, requirement, story, wrongReplyAt } from "./story";
+import { advice, headline, lastChanceAt, requirement, story } from "./story";
 
 const english = translator({ ...en, ...enLab }, "en");
 
@@ -101,7 +101,7 @@ test("every stage has its texts and its lesson, and every scenario its rule", ()
 test("a wrong refusal is traced to the voter, not to the candidate that receives it", () => {
   const source = edited("server.votedFor = null;", "", ours(2));
   const run = replay(new Program(source), verdictOf(source, 2).plan ?? assert.fail(), []);
-  assert.match(story(run, english).find(({ at }) => at === wrongReplyAt(run))?.text ?? "", /rejected the request/);
+  assert.match(story(run, english).find(({ at }) => at === lastChanceAt(run))?.text ?? "", /rejected the request/);
 });
 
 test("a handler that wrongly did nothing has a line, and is the one that is shown", () => {
@@ -118,7 +118,7 @@ test("a handler that wrongly did nothing has a line, and is the one that is show
   for (const [stage, right, wrong, handler] of cases) {
     const source = edited(right, wrong, ours(stage));
     const run = replay(new Program(source), verdictOf(source, stage).plan ?? assert.fail(), []);
-    const shown = run.causes[0]?.at ?? wrongReplyAt(run);
+    const shown = run.causes[0]?.at ?? lastChanceAt(run);
     const call = run.steps.find((step) => "handler" in step && step.at === shown);
     assert.ok(call && "handler" in call);
     assert.deepEqual([call.server, call.handler], [run.problem?.fields["server"], handler]);

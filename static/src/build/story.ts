@@ -57,7 +57,7 @@ export function story(
   const isForClients = problem
     ? "client" in problem.fields
     : steps.some((step) => "handler" in step && step.clientRequest);
-  const lastChance = wrongReplyAt({ steps, problem });
+  const lastChance = lastChanceAt({ steps, problem });
   let repeats: Call[] = [];
   for (const [i, step] of steps.entries()) {
     const { at } = step;
@@ -103,7 +103,7 @@ export function story(
 }
 
 /** A scenario notices a broken rule late, often when a reply arrives. Returns when the server that broke it last ran. */
-export function wrongReplyAt({ steps, problem }: Pick<Replay, "steps" | "problem">): Micros | undefined {
+export function lastChanceAt({ steps, problem }: Pick<Replay, "steps" | "problem">): Micros | undefined {
   if (problem?.kind !== "rule") return undefined;
   return steps.filter((step) => "handler" in step && step.server === problem.fields["server"]).at(-1)?.at;
 }
