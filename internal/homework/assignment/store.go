@@ -61,7 +61,9 @@ type Store struct {
 	library  Library
 	// writers queue this server's writes to an assignment. Otherwise a class that joins at once would mostly retry conflicts.
 	writers [16]sync.Mutex
-	indexes indexCache
+
+	assignments recordCache[splitAssignment]
+	indexes     recordCache[rosterIndex]
 }
 
 // NewStore returns a store that uses these records.
@@ -99,7 +101,7 @@ func (s *Store) put(ctx context.Context, key string, value []byte) error {
 
 // ByID returns the assignment that a student's link refers to.
 func (s *Store) ByID(ctx context.Context, id string) (*Assignment, error) {
-	stored, err := read(ctx, s.records, id)
+	stored, err := readWith(ctx, s.records, id, s.parseCached)
 	if err != nil {
 		return nil, err
 	}
@@ -151,6 +153,10 @@ func (s *Store) ByReviewKey(ctx context.Context, id, key string) (*Assignment, e
 
 // read returns an assignment as it is stored.
 func read(ctx context.Context, from *records.Store, id string) (*storedAssignment, error) {
+	return readWith(ctx, from, id, parse)
+}
+
+func readWith(ctx context.Context, from *records.Store, id string, parse func(records.Record) (*storedAssignment, error)) (*storedAssignment, error) {
 	r, err := from.Get(ctx, RecordKey(id))
 	if errors.Is(err, records.ErrNotFound) {
 		return nil, ErrUnknown
@@ -215,7 +221,7 @@ func (s *Store) updateTrashed(ctx context.Context, id string, change func(*store
 		if r.Revision == 0 {
 			return ErrUnknown
 		}
-		stored, err := parse(*r)
+		stored, err := s.parseCached(*r)
 		if err != nil {
 			return err
 		}
@@ -227,6 +233,9 @@ func (s *Store) updateTrashed(ctx context.Context, id string, change func(*store
 		}
 		stored.Changed = time.Now()
 		r.Value, err = stored.encode()
+		if err == nil {
+			s.remember(*r, *stored)
+		}
 		return err
 	})
 }
