@@ -112,7 +112,9 @@ test("a teacher corrects a roster's columns by keyboard, on a narrow screen", as
   const teacher = await createAssignment(stage, ["one-leader"]);
   await teacher.setViewportSize(phone.viewport);
   await expand(teacher, "roster.none");
-  const buffer = Buffer.from("Naam;Email;Nummer\nStudent Een;een@example.edu;260001\nStudent Twee;twee@example.edu;260002\n");
+  const buffer = Buffer.from(
+    "Naam;Email;Nummer\nStudent Een;een@example.edu;260001\nStudent Twee;twee@example.edu;260002\n",
+  );
   await field(teacher, "roster.file").setInputFiles({ name: "klas.csv", mimeType: "text/csv", buffer });
   await follow(teacher, button(teacher, "roster.upload"));
 

@@ -267,7 +267,9 @@ export const places: readonly Place[] = [
   {
     name: "preview of a roster",
     route: "{results}",
-    open: steps(click("#roster summary"), chooseRoster, click("#roster button"), shows("#roster-preview"), (v) => v.page.waitForLoadState()),
+    open: steps(click("#roster summary"), chooseRoster, click("#roster button"), shows("#roster-preview"), (v) =>
+      v.page.waitForLoadState(),
+    ),
   },
   {
     name: "dialog client, workload",
