@@ -100,7 +100,7 @@ tells(
     passes("RequestVoteReply", "S2", "S1", { term: 1, voteGranted: true }),
     says("S1", { role: "leader" }),
   ],
-  "S1 wins term 2 with only 1 of the 2 votes that it needs, after receiving S2's vote from term 1.",
+  "S1 wins term 2 after receiving S2's vote from term 1. It needs 2 votes in term 2, and has only 1.",
 );
 tells(
   "half of the votes taken for a majority",
