@@ -128,7 +128,7 @@ func TestBadStories(t *testing.T) {
 // S3 leads term 1, is cut off, and takes a write that the next leader's log replaces.
 const overwrittenRun = `{"version":1,"engine":2,"seed":7,"servers":5,"until":1500000,"actions":[
 	{"at":600000,"do":"partition","groups":[["S3"],["S1","S2","S4","S5"]]},
-	{"at":620000,"do":"write","key":"x","value":"2","to":"S3"},{"at":1200000,"do":"healAll"}%s]}`
+	{"at":620000,"do":"write","key":"x","value":"2","to":"S3","pinned":true},{"at":1200000,"do":"healAll"}%s]}`
 
 func TestImagesMarkAnOverwrittenEntryUntilTheNextAction(t *testing.T) {
 	s := newDefaultSite(t)
