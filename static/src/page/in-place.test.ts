@@ -6,6 +6,7 @@ test("a lesson's link waits for a slow reply, and leaves a refusal to the server
   const document = {
     documentElement: { dataset: {}, hasAttribute: () => false },
     body: { append: () => {} },
+    querySelector: () => null,
     createElement: () => ({ submit }),
   };
   Object.assign(globalThis, { document });
