@@ -96,6 +96,15 @@ test("a run too long for the page keeps its whole bar, and both ends stay reacha
   assert.ok(box);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await v.server("S3", '[data-status="crashed"]').waitFor();
+
+  await session.act({ do: "seek", at: 1_000_000 });
+  await page.reload();
+  await v.connection("open");
+  await page.locator("pg-summary .leads ~ .skipped").waitFor();
+  const track = await page.locator("pg-track").boundingBox();
+  assert.ok(track);
+  await page.mouse.click(track.x + track.width, track.y + track.height / 2);
+  await v.passes(401_000_000);
 });
 
 test("Inspect opens Logs and one tab at a time, and a link's panels open together", async ({ still }) => {
