@@ -237,6 +237,8 @@ test("the side-by-side page follows a look into the past, and says when only one
   await v.page.locator("pg-track input").press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
+  await v.page.getByRole("link", { name: words("ui.beside.leader.link") }).click();
+  await v.page.getByText("Who can become leader?").filter({ visible: true }).first().waitFor();
 });
 
 test("the palette offers sharing and a class for one cluster, but not side by side", async (stage) => {
