@@ -199,8 +199,8 @@ func TestAProgramChoosesTheRostersIDColumn(t *testing.T) {
 	h.redirect(h.uploadRoster(file))
 	wantInCanvas("Ann,,,ann@example.edu,1A,0")
 	h.wantText(h.uploadRoster(file, "column", "ZIP"), http.StatusUnprocessableEntity, "ui.assignment.roster.chosen", i18n.A("value", "ZIP"))
-	h.wantText(h.submit(h.results+"/roster", "column", "UID"), http.StatusUnprocessableEntity, "ui.assignment.roster.noFile")
-	h.redirect(h.uploadRoster(file, "column", "UID"))
+	h.wantText(h.submit(h.results+"/roster", "column", "Notes"), http.StatusUnprocessableEntity, "ui.assignment.roster.noFile")
+	h.redirect(h.submit(h.results+"/roster", "column", "UID"))
 	h.redirect(h.submit(h.link, "name", "Ann", "identifier", "905123401"))
 	wantInCanvas("Ann,,905-123-401,ann@example.edu,1A,0")
 
@@ -209,8 +209,10 @@ func TestAProgramChoosesTheRostersIDColumn(t *testing.T) {
 
 	h.wantText(h.uploadRoster("Name,PID,Phone\nCy,260003,555-0103\n"), http.StatusUnprocessableEntity, "ui.assignment.roster.ambiguous")
 	wantInCanvas("Bo,,905-123-402,bo@example.edu,1B,0")
-	h.redirect(h.uploadRoster("Name,PID,Phone\nCy,260003,555-0103\n", "column", "PID"))
+	h.redirect(h.submit(h.results+"/roster", "column", "PID"))
 	wantInCanvas("Cy,,260003,260003,,0")
+	h.redirect(h.uploadRoster("Name,PID,Phone\nDi,260004,555-0104\n", "column", "PID"))
+	wantInCanvas("Di,,260004,260004,,0")
 }
 
 func TestARosterWithoutWhatStudentsEnterGetsAWarning(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 
 // recognize sets the roles that are safe without a review: those of the previous roster's values, and then those of known
 // headings. It goes by the look of the values only if students could otherwise enter nothing that the roster has. It returns the
-// previous rejections that still apply.
-func (t *Table) recognize(entered Entered, previous Sheet) (rejected []string) {
+// columns with the previous values, and the previous rejections that still apply.
+func (t *Table) recognize(entered Entered, previous Sheet) (matched []int, rejected []string) {
 	t.Roles = t.Known()
 	if !t.Roles.identify() {
 		for column, role := range t.Roles {
@@ -25,7 +25,7 @@ func (t *Table) recognize(entered Entered, previous Sheet) (rejected []string) {
 		}
 		t.guessNames()
 	}
-	matched := t.matchColumns(previous.People)
+	matched = t.matchColumns(previous.People)
 	if len(matched) > 0 {
 		rejected = previous.Rejected
 	}
@@ -40,9 +40,7 @@ func (t *Table) recognize(entered Entered, previous Sheet) (rejected []string) {
 	}
 
 	t.findUnsure(entered)
-	open := slices.DeleteFunc(slices.Clone(t.Unsure), func(column int) bool {
-		return slices.ContainsFunc(rejected, func(pattern string) bool { return t.hasPattern(column, pattern) })
-	})
+	open := slices.DeleteFunc(slices.Clone(t.Unsure), func(column int) bool { return t.isRejected(column, rejected) })
 	if !t.suffices(entered) {
 		t.tryInTurn(t.guesses(open, entered))
 	}
@@ -55,12 +53,12 @@ func (t *Table) recognize(entered Entered, previous Sheet) (rejected []string) {
 	if !t.Roles.identify() && len(open) == 1 { // its error says more than that there is no column
 		t.use(open[0])
 	}
-	return rejected
+	return matched, rejected
 }
 
 // Suggest sets the roles that a preview starts with. The teacher will see them, so it guesses more than ReadRoster does.
 func (t *Table) Suggest(entered Entered, previous Sheet) {
-	rejected := t.recognize(entered, previous)
+	_, rejected := t.recognize(entered, previous)
 	t.guessNames()
 	t.findUnsure(entered)
 	// Lists have the student's own number near the start, and phone numbers and the like further right.
@@ -290,13 +288,6 @@ func (t *Table) ofKind(columns []int, kind Role) []int {
 
 func (t *Table) hasDigitGroups(column int) bool {
 	return mostly(t.values(column), digitGroups.MatchString)
-}
-
-// hasPattern reports whether a column has a value with a pattern from Sheet.Rejected.
-func (t *Table) hasPattern(column int, pattern string) bool {
-	return slices.ContainsFunc(t.values(column), func(cell string) bool {
-		return pattern == "@" && kindOf(cell) == Email || pattern == strings.ReplaceAll(shapeOf(cell), "a", "")
-	})
 }
 
 // countsRows reports whether a column only numbers the rows. They may have been sorted since, and some deleted.

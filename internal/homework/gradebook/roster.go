@@ -27,6 +27,7 @@ const (
 	FaultEmpty      Fault = "empty"      // no people
 	FaultColumns    Fault = "columns"    // no column of IDs or email addresses
 	FaultAmbiguous  Fault = "ambiguous"  // several columns could identify the students
+	FaultNoFile     Fault = "noFile"     // a column that was chosen without the file, and that isn't a Candidate
 	FaultChosen     Fault = "chosen"     // a chosen column that the file doesn't have
 	FaultMissing    Fault = "missing"    // a person without an identifier
 	FaultIdentifier Fault = "identifier" // a value that is neither an ID nor an email address
@@ -65,9 +66,9 @@ func (e Entered) Finds(people []Person) bool {
 type Sheet struct {
 	People  []Person     `json:"people"`
 	Skipped []SkippedRow `json:"skipped,omitempty"`
-	// Rejected comes only from earlier versions. It has "@" if the teacher decided against a column of addresses, and a pattern
-	// such as 999-9999 for a column of IDs.
-	Rejected []string `json:"rejected,omitempty"`
+	// Question has the columns that a program may still choose from, and Rejected those that it has declined: see patternOf.
+	Question *Question `json:"question,omitempty"`
+	Rejected []string  `json:"rejected,omitempty"`
 }
 
 // Table is one sheet of a file, with the choices that decide how it is read. Its methods charge the budget that it was opened with.
@@ -89,20 +90,26 @@ func Open(ctx context.Context, raw []byte, sheet int) (*Table, error) {
 	if err != nil {
 		return nil, asRosterError(err)
 	}
-	t := &Table{Sheets: sheets, Sheet: sheet, Rows: unfolded(rows), meter: budget.From(ctx)}
-	t.Header = findHeader(t.Rows)
-	t.Roles = make(Roles, widthOf(t.Rows))
+	t := newTable(unfolded(rows), budget.From(ctx))
+	t.Sheets, t.Sheet = sheets, sheet
 	return t, nil
 }
 
+func newTable(rows []spreadsheet.Row, meter *budget.Meter) *Table {
+	return &Table{Rows: rows, Header: findHeader(rows), Roles: make(Roles, widthOf(rows)), meter: meter}
+}
+
 // ReadRoster reads the first sheet of a file that nobody will review. previous is the stored roster, if any. chosen names
-// columns of IDs or addresses by their headings or numbers. It fails like Open.
+// columns of IDs or addresses by their headings or numbers. It fails like Open. With FaultAmbiguous, the sheet has a question.
 func ReadRoster(ctx context.Context, raw []byte, entered Entered, previous Sheet, chosen ...string) (Sheet, error) {
 	t, err := Open(ctx, raw, 0)
 	if err != nil {
 		return Sheet{}, err
 	}
-	rejected := t.recognize(entered, previous)
+	decided, rejected := t.recognize(entered, previous)
+	if previous.Question != nil {
+		decided = nil
+	}
 	for _, column := range chosen {
 		if err := t.identifyBy(column); err != nil {
 			return Sheet{}, err
@@ -110,6 +117,9 @@ func ReadRoster(ctx context.Context, raw []byte, entered Entered, previous Sheet
 	}
 	sheet, err := t.read(false)
 	sheet.Rejected = rejected
+	if len(chosen) == 0 && (err == nil || !t.Roles.identify()) {
+		sheet.Question = t.question(decided, sheet)
+	}
 	return sheet, t.explain(err)
 }
 

@@ -150,44 +150,64 @@ func describe(sheet Sheet, err error) string {
 func TestAProgramGetsAnUnknownColumnOnlyIfItIsNeeded(t *testing.T) {
 	id, email := Entered{ID: true}, Entered{Email: true}
 	for _, test := range []struct {
-		entered    Entered
-		file, want string
+		entered          Entered
+		file, want       string
+		chosen, answered string // in a second request
 	}{
-		{either, "Name,Email,Phone\nAnn,a@x.edu,555-0101\nBo,b@x.edu,555-0102\n", "a@x.edu b@x.edu"},
-		{either, "Name,Student ID,Lab partner\nAnn,1,b@x.edu\nBo,2,a@x.edu\n", "1 2"},
-		{either, "Name,Banner ID,Lab partner\nAnn,1001,b@x.edu\n", "1001"},
-		{either, "Name,Campus Email,Phone\nAnn,a@x.edu,5550101\n", "a@x.edu"},
-		{either, "Name,UID,Quiz 1,Partner\nAnn,260001,10/20,b@x.edu\n", "ambiguous"},
-		{either, "Name,EMPLID,Email,Phone\nAnn,260001,a@x.edu,5550101\n", "260001+a@x.edu"},
-		{id, "Name,Phone,Banner ID,Email\nAnn,5550101,260001,a@x.edu\n", "260001+a@x.edu"},
-		{id, "Student ID,Campus Email,Advisor email\n1001,a@x.edu,t@x.edu\n", "1001+a@x.edu"},
-		{either, "Email,Campus ID\na@x.edu,N001\nb@x.edu,N001\n", "a@x.edu b@x.edu"},
-		{either, "Email,EMPLID\na@x.edu,2.02301E+11\n", "a@x.edu"},
-		{either, "Ann,5550101,a@x.edu\n", "a@x.edu"},
-		{either, "Name,UID,Phone\nAnn,260001,5550101\n", "ambiguous"},
-		{either, "Name,Email,UID\nAnn,a@x.edu,260001\nBo,,260002\n", "a@x.edu note@3"},
-		{either, "Name,Email,UID\nAnn,,260001\nBo,,260002\n", "260001 260002"},
-		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu"},
-		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1"},
-		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5"},
-		{id, "Username,UID\nalee,260001\nbli,260002\n", "alee bli"},
-		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
-		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu"},
-		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu"},
-		{either, "ID,Start time,Email,Number\n2,1/2/27 9:00:01,a@x.edu,260001\n1,1/2/27 9:02:01,b@x.edu,260002\n", "a@x.edu b@x.edu"},
-		{email, "ID,Email,Number\n1,a@x.edu,260001\n", "a@x.edu"},
-		{id, "学号,姓名,手机号\n1,王芳,13800138000\n", "1"},
-		{either, "ID,Email\n1,a@x.edu\n", "1+a@x.edu"},
-		{either, "Email,UID,SSN\na@x.edu,905-12-3401,000-12-3456\n", "a@x.edu"},
-		{either, "Email,UID,Room\na@x.edu,905 123 401,Hall 12\n", "a@x.edu"},
-		{either, "Name,UID,Phone\nAnn,260001,555 0101\n", "260001"},
-		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002"},
-		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
+		{either, "Name,Email,Phone\nAnn,a@x.edu,555-0101\nBo,b@x.edu,555-0102\n", "a@x.edu b@x.edu", "Phone", "555-0101+a@x.edu 555-0102+b@x.edu"},
+		{either, "Name,Student ID,Lab partner\nAnn,1,b@x.edu\nBo,2,a@x.edu\n", "1 2", "Lab partner", "1+b@x.edu 2+a@x.edu"},
+		{either, "Name,Banner ID,Lab partner\nAnn,1001,b@x.edu\n", "1001", "Banner ID", "1001"},
+		{either, "Name,Campus Email,Phone\nAnn,a@x.edu,5550101\n", "a@x.edu", "Phone", "5550101"},
+		{either, "Name,UID,Quiz 1,Partner\nAnn,260001,10/20,b@x.edu\n", "ambiguous", "UID", "260001"},
+		{either, "Name,EMPLID,Email,Phone\nAnn,260001,a@x.edu,5550101\n", "260001+a@x.edu", "EMPLID", "260001+a@x.edu"},
+		{id, "Name,Phone,Banner ID,Email\nAnn,5550101,260001,a@x.edu\n", "260001+a@x.edu", "Phone", "5550101+a@x.edu"},
+		{id, "Student ID,Campus Email,Advisor email\n1001,a@x.edu,t@x.edu\n", "1001+a@x.edu", "Campus Email", "1001+a@x.edu"},
+		{either, "Email,Campus ID\na@x.edu,N001\nb@x.edu,N001\n", "a@x.edu b@x.edu", "", ""},
+		{either, "Email,EMPLID\na@x.edu,2.02301E+11\n", "a@x.edu", "EMPLID", "rounded"},
+		{either, "Ann,5550101,a@x.edu\n", "a@x.edu", "2", "5550101"},
+		{either, "Name,UID,Phone\nAnn,260001,5550101\n", "ambiguous", "UID", "260001"},
+		{either, "Name,Email,UID\nAnn,a@x.edu,260001\nBo,,260002\n", "a@x.edu note@3", "UID", "260001+a@x.edu 260002"},
+		{either, "Name,Email,UID\nAnn,,260001\nBo,,260002\n", "260001 260002", "UID", "260001 260002"},
+		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu", "", ""},
+		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1", "Reg No", "26/CS/01+a@x.edu 26/CS/02+b@x.edu title@1"},
+		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5", "PID", "A1001+a@x.edu A1002+b@x.edu header@3 repeat@5"},
+		{id, "Username,UID\nalee,260001\nbli,260002\n", "alee bli", "UID", "260001+alee 260002+bli"},
+		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu", "UID", "260001+a@x.edu"},
+		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "a@x.edu b@x.edu", "UID", "rounded"},
+		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "a@x.edu", "", ""},
+		{either, "ID,Start time,Email,Number\n2,1/2/27 9:00:01,a@x.edu,260001\n1,1/2/27 9:02:01,b@x.edu,260002\n", "a@x.edu b@x.edu", "ID", "2+a@x.edu 1+b@x.edu"},
+		{email, "ID,Email,Number\n1,a@x.edu,260001\n", "a@x.edu", "ID", "1+a@x.edu"},
+		{id, "学号,姓名,手机号\n1,王芳,13800138000\n", "1", "学号", "1"},
+		{either, "ID,Email\n1,a@x.edu\n", "1+a@x.edu", "", ""},
+		{either, "Email,UID,SSN\na@x.edu,905-12-3401,000-12-3456\n", "a@x.edu", "UID", "905-12-3401+a@x.edu"},
+		{either, "Email,UID,Room\na@x.edu,905 123 401,Hall 12\n", "a@x.edu", "UID", "905123401+a@x.edu"},
+		{either, "Name,UID,Phone\nAnn,260001,555 0101\n", "260001", "UID", "260001"},
+		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "1001 1002", "", ""},
+		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu", "", ""},
 	} {
 		sheet, err := ReadRoster(t.Context(), []byte(test.file), test.entered, Sheet{})
 		if got := describe(sheet, err); got != test.want {
 			t.Errorf("%q:\n got %s\nwant %s", test.file, got, test.want)
 		}
+		if test.chosen == "" {
+			continue
+		}
+		if got := describe(sheet.Answer(t.Context(), test.entered, test.chosen)); got != test.answered {
+			t.Errorf("%q with the column %s:\n got %s\nwant %s", test.file, test.chosen, got, test.answered)
+		}
+	}
+}
+
+func TestAQuestionThatAnEarlierVersionStoredCanBeAnswered(t *testing.T) {
+	const stored = `{"people":[{"name":"Ann","email":"a@x.edu"}],"question":{"candidates":[{"column":3,"heading":"UID","sample":"260001"}],
+		"rows":[{"row":1,"cells":["Name","Notes","Email","UID"]},{"row":2,"cells":["Ann","","a@x.edu","260001"]}],"settled":{"1":2,"4":0}}}`
+	var sheet Sheet
+	err := json.Unmarshal([]byte(stored), &sheet)
+	if err == nil {
+		sheet, err = sheet.Answer(t.Context(), either, "UID")
+	}
+	if want := []Person{{Name: "Ann", ID: "260001", Email: "a@x.edu"}}; err != nil || !slices.Equal(sheet.People, want) || sheet.Question != nil {
+		t.Errorf("got %+v, %v", sheet, err)
 	}
 }
 
@@ -211,7 +231,7 @@ func TestAnotherUpload(t *testing.T) {
 		"renamed usernames":  {"Name,Username\nAnn,alee\n", "", "Name,Account\nAnn,alee\n", "alee"},
 		"other students":     {plain, "", "Email,UID\nc@x.edu,260003\n", "c@x.edu"},
 	} {
-		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{}, test.chosen)
+		sheet, err := ReadRoster(t.Context(), []byte(test.first), either, Sheet{}, strings.Fields(test.chosen)...)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -237,13 +257,22 @@ func TestAColumnThatWasRejectedInAnEarlierVersionStaysUnused(t *testing.T) {
 func TestUnusedColumnsAreNotStored(t *testing.T) {
 	const ann = "Ann,private,a@x.edu,555-0101,260001,private\n"
 	const file = "Name,Notes,Email,Phone,UID,Health\n" + ann + ann + "Bo,private,,555-0102,260002,private\n"
-	for _, chosen := range []string{"", "UID"} {
-		sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{}, chosen)
+	wantWithout := func(sheet Sheet, err error, text string) {
+		t.Helper()
 		stored, _ := json.Marshal(sheet)
-		if err != nil || strings.Contains(string(stored), "private") || strings.Contains(string(stored), "555") {
-			t.Errorf("column %q: stored %s, %v", chosen, stored, err)
+		if err != nil || strings.Contains(string(stored), text) {
+			t.Fatalf("want no %q in %s, %v", text, stored, err)
 		}
 	}
+	sheet, err := ReadRoster(t.Context(), []byte(file), either, Sheet{}, "UID")
+	wantWithout(sheet, err, "555")
+	sheet, err = ReadRoster(t.Context(), []byte(file), either, Sheet{})
+	wantWithout(sheet, err, "private")
+	sheet, err = sheet.Answer(t.Context(), either, "UID")
+	wantWithout(sheet, err, "555")
+	sheet, err = ReadRoster(t.Context(), []byte(file), either, sheet)
+	wantWithout(sheet, err, "555")
+	wantWithout(sheet, err, "private")
 }
 
 func TestAPreviewSuggestsColumnsInAnyLanguage(t *testing.T) {

@@ -119,13 +119,15 @@ func (t *Table) maySkip(e entry, err error, isReviewed bool) bool {
 	return fault.Fault == FaultMissing && (isReviewed || hasUnsureValue)
 }
 
-// withColumns returns a row that has only these cells.
+// withColumns returns a row whose other cells are empty.
 func withColumns(row spreadsheet.Row, keep []int) spreadsheet.Row {
-	kept := spreadsheet.Row{Number: row.Number}
+	cells := make([]string, min(len(row.Cells), slices.Max(keep)+1))
 	for _, column := range keep {
-		kept.Cells = append(kept.Cells, row.Cell(column))
+		if column < len(cells) {
+			cells[column] = row.Cells[column]
+		}
 	}
-	return kept
+	return spreadsheet.Row{Number: row.Number, Cells: cells}
 }
 
 // nextHeader returns the roles of the columns below a row, if it is the header of another table or page.

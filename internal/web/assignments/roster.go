@@ -1,6 +1,7 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,11 +20,8 @@ import (
 // maxRosterUpload leaves room for a gradebook export with many columns.
 const maxRosterUpload = 4 << 20
 
-// faultNoFile means that a column was chosen without the file, which is never stored.
-const faultNoFile gradebook.Fault = "noFile"
-
 var rosterFaults = map[gradebook.Fault]string{
-	faultNoFile:               "ui.assignment.roster.noFile",
+	gradebook.FaultNoFile:     "ui.assignment.roster.noFile",
 	gradebook.FaultFormat:     "ui.assignment.roster.format",
 	gradebook.FaultEncoding:   "ui.assignment.roster.encoding",
 	gradebook.FaultTooLarge:   "ui.assignment.roster.tooLarge",
@@ -48,8 +46,8 @@ func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assig
 	if shown != nil {
 		return h.site.Render(w, r, shown.status(), rosterPreviewPage(shown))
 	}
-	if err == nil {
-		err = h.store.SetRoster(r.Context(), a.ID, list)
+	if err == nil || list.Question != nil {
+		err = cmp.Or(h.store.SetRoster(r.Context(), a.ID, list), err)
 	}
 	fault := &gradebook.RosterError{Fault: gradebook.FaultTooLarge}
 	switch {
@@ -67,7 +65,8 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignm
 	if r.PostFormValue("remove") != "" {
 		return none, nil, nil
 	}
-	if err != nil {
+	isAnswer := errors.Is(err, httpx.ErrBadRequest) && r.PostForm.Has("column")
+	if err != nil && !isAnswer {
 		return none, nil, err
 	}
 	previous, err := h.store.Roster(r.Context(), a.ID)
@@ -76,6 +75,10 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, a *assignm
 	}
 	ctx := budget.With(r.Context(), budget.Request)
 	defer budget.From(ctx).AcquireIfLong(h.parsing)()
+	if isAnswer {
+		list, err := chooseColumns(ctx, a, previous, r.PostForm["column"])
+		return list, nil, err
+	}
 	if r.PostForm.Get("preview") == "" {
 		list, err := readUnreviewed(ctx, raw, a, previous, r.PostForm["column"])
 		return list, nil, err
@@ -103,8 +106,6 @@ func rosterFile(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 		return io.ReadAll(file)
 	case r.PostForm.Has("file"):
 		return unpack(r.PostForm.Get("file"))
-	case r.PostForm.Has("column"):
-		return nil, &gradebook.RosterError{Fault: faultNoFile}
 	}
 	return nil, fmt.Errorf(`%w: send the file as the multipart field "roster": %w`, httpx.ErrBadRequest, err)
 }
@@ -112,8 +113,25 @@ func rosterFile(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 // readUnreviewed reads a program's upload. Where the teacher would decide about a student's work, it takes the proposal.
 func readUnreviewed(ctx context.Context, raw []byte, a *assignment.Assignment, previous assignment.ClassList, columns []string) (assignment.ClassList, error) {
 	sheet, err := gradebook.ReadRoster(ctx, raw, a.IdentifyBy.Entered(), previous.Sheet, columns...)
+	if err != nil { // the previous roster stays in force until a column is chosen
+		previous.Question = sheet.Question
+		return previous, err
+	}
+	return assignment.CompareRosters(previous, sheet, a.Students).List(), nil
+}
+
+// chooseColumns applies a program's choice of columns to its latest upload.
+func chooseColumns(ctx context.Context, a *assignment.Assignment, previous assignment.ClassList, columns []string) (assignment.ClassList, error) {
+	sheet, err := previous.Answer(ctx, a.IdentifyBy.Entered(), columns...)
 	if err != nil {
 		return assignment.ClassList{}, err
 	}
-	return assignment.CompareRosters(previous, sheet, a.Students).List(), nil
+	change := assignment.CompareRosters(previous, sheet, a.Students)
+	// If the choice drops a column of addresses, they weren't the students' own, so nobody stays in a row because of one.
+	for i, m := range change.Matches {
+		if m.Row != assignment.NoRow && m.Before.Email == m.Student.Identifier && !change.People[m.Row].Has(m.Student.Identifier) {
+			change.Matches[i].Row = assignment.NoRow
+		}
+	}
+	return change.List(), nil
 }

@@ -153,7 +153,7 @@ function click(selector: string): (v: Visit) => Promise<void> {
 }
 
 function chooseRoster(v: Visit): Promise<void> {
-  const buffer = Buffer.from("Name,Email,UID,Phone\nStudent One,one@example.edu,905-123-401,555-0101\n");
+  const buffer = Buffer.from("Name,Email,Student ID,Phone\nStudent One,one@example.edu,905-123-401,555-0101\n");
   return v.page.locator('[name="roster"]').setInputFiles({ name: "roster.csv", mimeType: "text/csv", buffer });
 }
 
