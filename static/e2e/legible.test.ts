@@ -76,7 +76,8 @@ async function go(v: Visit, url: URL, lang: string, pending: Set<unknown>): Prom
   if (await v.dialog.isVisible()) await v.leave();
 }
 
-async function problemsOf(v: Visit, { route, open, within }: Place, pending: ReadonlySet<unknown>): Promise<string[]> {
+async function problemsOf(v: Visit, place: Place, pending: ReadonlySet<unknown>): Promise<string[]> {
+  const { route, open, within, hasButtonAtEnd = buttonAtEnd.test(route) } = place;
   await open?.(v);
   if (within) await v.page.locator(within).waitFor();
   if (open) await settled(v, pending);
@@ -84,7 +85,7 @@ async function problemsOf(v: Visit, { route, open, within }: Place, pending: Rea
   await v.page.locator("pg-ring .messages").evaluateAll((all) => {
     for (const { style } of all) style.setProperty("display", "none");
   });
-  const problems = buttonAtEnd.test(route) ? [] : [...(await hiddenButton(v.page, within))];
+  const problems = hasButtonAtEnd ? [] : [...(await hiddenButton(v.page, within))];
   problems.push(...(await illegibleText(v.page, within)));
   while (within && (await v.page.locator(within).evaluate(scrollOn)))
     problems.push(...(await illegibleText(v.page, within)));

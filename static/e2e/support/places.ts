@@ -20,6 +20,8 @@ export type Place = {
   readonly close?: (v: Visit) => Promise<unknown>;
   /** What is meant to cover the rest of the page. */
   readonly within?: string;
+  /** Like `buttonAtEnd`, for a page that `open` leads to. */
+  readonly hasButtonAtEnd?: boolean;
 };
 
 /** These aren't pages, or only lead to one. */
@@ -153,7 +155,7 @@ function click(selector: string): (v: Visit) => Promise<void> {
 }
 
 function chooseRoster(v: Visit): Promise<void> {
-  const buffer = Buffer.from("Name,Email,Student ID,Phone\nStudent One,one@example.edu,905-123-401,555-0101\n");
+  const buffer = Buffer.from("Name,Email,UID,Phone\nStudent One,one@example.edu,905-123-401,555-0101\n");
   return v.page.locator('[name="roster"]').setInputFiles({ name: "roster.csv", mimeType: "text/csv", buffer });
 }
 
@@ -267,6 +269,7 @@ export const places: readonly Place[] = [
   {
     name: "preview of a roster",
     route: "{results}",
+    hasButtonAtEnd: true, // the teacher reads the changes first
     open: steps(click("#roster summary"), chooseRoster, click("#roster button"), shows("#roster-preview"), (v) =>
       v.page.waitForLoadState(),
     ),
