@@ -14,7 +14,7 @@ import { Chronicle } from "../run/story/chronicle";
 import type { Line } from "../run/story/plot";
 import { isShort } from "../testkit/short";
 import { type Run, verdicts } from "../testkit/story-conditions";
-import { captionOf } from "./caption";
+import { captionOf, captionText } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
 import { placeOfPoint, storyteller, type ToldStory, tell } from "./story";
@@ -140,6 +140,17 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
           "a caption names in one sentence the servers that change together",
           action.split(". ").some(isTogether),
           () => `${where()}: ${action}`,
+        );
+      }
+      const left = earlier.find((one) => one.kind === "left" && one.event.at >= acted);
+      // Other actions and requests can fill a caption, whose length is limited.
+      const isAlone = earlier.filter(({ isDeed, requests }) => isDeed || requests).length === 1;
+      if (line.kind === "won" && left !== undefined && isAlone) {
+        const caption = captionText(captionOf(past, acted, now.at, english));
+        report(
+          "a caption says that a removed leader stepped down",
+          caption.includes(`${left.server} stepped down`),
+          () => `${where()}: ${caption}`,
         );
       }
       const { role } = line;
