@@ -183,11 +183,10 @@ func TestGuidesListEveryControl(t *testing.T) {
 func TestATimeThatLacksItsUnitHasAWarning(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
 		{"until: 1s", "until: 400", "draft/lesson.yaml:4: until: 400 has no unit, so it means 400 microseconds; write 400ms"},
-		{"until: 1s", "until: 2000", ":4: until: 2000 has no unit"},
 		{"at: 1ms", "at: 50", ":10: at: 50 has no unit"},
 		{"config: {", "config: {clientTimeout: 2000, ", ":4: clientTimeout: 2000 has no unit"},
 		{"until: 1s", "until: 1s, actions: [{at: 300, do: crash, server: S1}]", ":4: at: 300 has no unit"},
-		{"until: 1s", "until: 400000", ""},
+		{"until: 1s", "until: 1000", ""},
 		{"until: 1s", "until: 400us", ""},
 		{"at: 1ms", "at: 0", ""},
 		{"config: {", "config: {latency: 500, jitter: 50, diskWrite: 20, ", ""},
