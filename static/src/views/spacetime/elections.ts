@@ -121,7 +121,7 @@ export class Elections {
     this.#folds.retract();
   }
 
-  #fail({ server, start, term }: Election): void {
-    this.#folds.fail(start, server, term === undefined);
+  #fail({ server, start }: Election): void {
+    this.#folds.fail(start, server);
   }
 }

@@ -11,8 +11,8 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** The servers that campaigned in vain. Those that aren't `candidates` never got past their pre-vote. */
-export type Failed = { readonly servers: readonly ServerName[]; readonly candidates: readonly ServerName[] };
+/** The servers that campaigned in vain. */
+export type Failed = { readonly servers: readonly ServerName[] };
 
 /** A stretch without news. Its band is drawn between two positions. */
 export type Fold = {
@@ -112,12 +112,9 @@ export class Folds {
   }
 
   /** Adds an election to the next band. */
-  fail(at: Micros, server: ServerName, isPreVote: boolean): void {
-    const before = this.#failures.at(-1)?.failed ?? { servers: [], candidates: [] };
-    const servers = [...new Set([...before.servers, server])];
-    const candidates = isPreVote ? before.candidates : [...new Set([...before.candidates, server])];
-    const isNews = servers.length > before.servers.length || candidates.length > before.candidates.length;
-    if (isNews) this.#failures.push({ at, failed: { servers, candidates } });
+  fail(at: Micros, server: ServerName): void {
+    const before = this.#failures.at(-1)?.failed.servers ?? [];
+    if (!before.includes(server)) this.#failures.push({ at, failed: { servers: [...before, server] } });
   }
 
   /** A folded election has won after all. */

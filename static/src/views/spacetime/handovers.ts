@@ -1,7 +1,8 @@
 // Finds each membership change and each leadership transfer once, although every server reports its own part in it.
 
-import { isJoint, ofCluster } from "../../run/membership";
-import type { Configuration, Entry, Event, EventOf, ServerName, State } from "../../wire/protocol";
+import { isJoint } from "../../run/membership";
+import type { Configuration, Entry, Event, EventOf, ServerName } from "../../wire/protocol";
+import type { Configurations } from "./configurations";
 
 export type MemberStep = "added" | "addedLearner" | "promoted" | "demoted" | "removed";
 
@@ -20,41 +21,33 @@ type Members = { readonly voters: readonly ServerName[]; readonly learners: read
 type Proposal = { readonly entry: Entry; readonly members: Members; readonly change: MemberChange };
 
 export class Handovers {
-  /** The latest committed configuration. */
-  #settled: { readonly index: number; readonly members: Members };
+  readonly #configurations: Configurations;
   #proposals: Proposal[] = [];
   readonly #transfers = new Map<ServerName, Transfer>();
 
-  constructor(base: State) {
-    const config = ofCluster(base);
-    this.#settled = { index: config.committed ? config.index : 0, members: membersOf(config) };
+  constructor(configurations: Configurations) {
+    this.#configurations = configurations;
   }
 
   /** Returns what begins with the event. */
   add(event: Event): Handover | undefined {
     switch (event.kind) {
       case "append":
-        return event.reason === "leader" ? this.#propose(event.entries[0]) : undefined;
+        return event.reason === "leader" ? this.#propose(event.server, event.entries[0]) : undefined;
       case "transfer":
         return this.#transfer(event);
       case "config":
         if (event.committed) this.#settle(event);
-        return undefined;
-      case "forced":
-        this.#settled = { index: event.lastIndex, members: { voters: [event.server], learners: [] } };
-        this.#proposals = [];
         return undefined;
       default:
         return undefined;
     }
   }
 
-  #propose(entry: Entry | undefined): Handover | undefined {
+  #propose(leader: ServerName, entry: Entry | undefined): Handover | undefined {
     if (entry?.type !== "config") return undefined;
     const members = membersOf({ voters: [], ...entry.data });
-    // A leader that breaks the rule of one change at a time builds on its own uncommitted change.
-    const own = this.#proposals.filter((one) => one.entry.term === entry.term).at(-1);
-    const steps = stepsBetween((own ?? this.#settled).members, members);
+    const steps = stepsBetween(membersOf(this.#configurations.of(leader)), members);
     // Leaving a joint configuration only completes a change.
     if (steps.length === 0) return undefined;
     const change = { steps, isCommitted: false };
@@ -63,10 +56,8 @@ export class Handovers {
   }
 
   #settle(config: EventOf<"config">): void {
-    if (config.index < this.#settled.index) return;
-    const members = membersOf(config);
-    this.#settled = { index: config.index, members };
     if (isJoint(config)) return;
+    const members = membersOf(config);
     const decided = this.#proposals.filter(({ entry }) => entry.index <= config.index);
     const winner = decided.filter((one) => stepsBetween(one.members, members).length === 0).at(-1);
     for (const { entry, change } of decided) if (entry.term === winner?.entry.term) change.isCommitted = true;

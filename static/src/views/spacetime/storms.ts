@@ -7,6 +7,7 @@ import type { Fold } from "./folds";
 
 type Part = { readonly bar: Bar; readonly from: Micros; readonly to: Micros; readonly isStorm: boolean };
 
+const isCandidate = ({ look }: Bar): boolean => look === "candidate";
 const campaigns = ({ look }: Bar): boolean => look === "candidate" || look === "preCandidate";
 
 /** The visible part of the band lasts `from` one instant `to` another. A storm's bar begins when its server first campaigns. */
@@ -22,7 +23,7 @@ export function barsInStorm(
   const begins = first ? Math.max(first.start, bandStart) : to;
   const parts = plainParts(lane, from, Math.min(begins, to));
   if (first === undefined || begins > to) return parts;
-  const look = failed?.candidates.includes(server) ? "candidate" : "preCandidate";
+  const look = firstIn(lane, begins + 1, bandEnd - 1, isCandidate) ? "candidate" : "preCandidate";
   const bar: Bar = { start: begins, end: bandEnd, look, term: 0 };
   return [...parts, { bar, from: Math.max(from, begins), to, isStorm: true }];
 }

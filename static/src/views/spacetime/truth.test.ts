@@ -22,7 +22,7 @@ import {
   markLabels,
   type Place,
 } from "../../testkit/chart-conditions";
-import { carries, cutsIn, lookOf, RunFacts, requestText, type Stretch } from "../../testkit/run-facts";
+import { type Action, carries, cutsIn, lookOf, RunFacts, requestText, type Stretch } from "../../testkit/run-facts";
 import { isShort } from "../../testkit/short";
 import type { Run } from "../../testkit/story-conditions";
 import type { ClusterAction } from "../../wire/action-table";
@@ -109,10 +109,10 @@ function placeOf({ y, left }: Caption, { lanes, bars, outages }: Picture, at: nu
 function checkBandNames(facts: RunFacts, made: Picture, captions: readonly Caption[], report: Report): void {
   for (const { x1, x2, outage } of made.outages) {
     const texts = captions
-      .filter(({ y, left }) => y === topRow && x1 < left && left < x2)
+      .filter(({ y, left }) => y === topRow && x1 < left && left < x2).sort((a, b) => a.left - b.left)
       .map(({ text }) => plain(text));
     const names = Object.values(barLabels(facts, { at: outage.start, bar: outage }));
-    const isNamed = texts.some((text) => names.some(({ pattern }) => pattern.test(text)));
+    const isNamed = names.some(({ pattern }) => pattern.test(texts[0] ?? ""));
     report("a band keeps its own name", texts.length === 0 || isNamed, `${texts} at ${outage.start}`);
   }
 }
@@ -138,8 +138,12 @@ function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
     const [text = ""] = markWordings(mark, writer.words).texts;
     named.push({ at: mark.start, text, isOnTop: mark.lane === undefined });
   });
+  const changesNothing = (action: Action & { at: number }): boolean => {
+    const leaders = facts.after(action.at - 1).servers.filter(({ Role }) => Role === "leader");
+    return action.do === "joint" && leaders.some(({ Voters }) => String(Voters) === String(action["servers"]));
+  };
   const once = (kind: string, verbs: RegExp, words: RegExp): void => {
-    const actions = facts.actions().filter((action) => verbs.test(action.do));
+    const actions = facts.actions().filter((action) => verbs.test(action.do) && !changesNothing(action));
     const names = named.filter(({ text }) => words.test(text));
     const isSame = String(actions.map(({ at }) => at)) === String(names.map(({ at }) => at));
     const holds = isSame && names.every(({ isOnTop }) => isOnTop);
