@@ -259,7 +259,7 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
     drift: { pattern: /^clock rate changes$/, holds: () => did(/^drift$/) },
     ruleOff: { pattern: /^rule off(?:: .+)?$/, holds: () => did(/^break$/) },
     ruleOn: { pattern: /^rule on(?:: .+)?$/, holds: () => did(/^mend$/) },
-    transfer: { pattern: /^(?:transfer (?:from S\d )?to |→)(S\d)$/, holds: (to) => did(/^transfer$/, { to }) },
+    transfer: { pattern: /^(?:transfer to |→)(S\d)$/, holds: (to) => did(/^transfer$/, { to }) },
     aborted: { pattern: /^transfer to (S\d) aborted$/, holds: (to) => did(/^transfer$/, { to }) && isAborted(to) },
     members: {
       pattern: /^((?:S\d, )*S\d (?:added|removed|promoted|demoted).*?)( \(uncommitted\))?$/,

@@ -109,7 +109,8 @@ function placeOf({ y, left }: Caption, { lanes, bars, outages }: Picture, at: nu
 function checkBandNames(facts: RunFacts, made: Picture, captions: readonly Caption[], report: Report): void {
   for (const { x1, x2, outage } of made.outages) {
     const texts = captions
-      .filter(({ y, left }) => y === topRow && x1 < left && left < x2).sort((a, b) => a.left - b.left)
+      .filter(({ y, left }) => y === topRow && x1 < left && left < x2)
+      .sort((a, b) => a.left - b.left)
       .map(({ text }) => plain(text));
     const names = Object.values(barLabels(facts, { at: outage.start, bar: outage }));
     const isNamed = names.some(({ pattern }) => pattern.test(texts[0] ?? ""));
