@@ -30,6 +30,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "web/ui/assignment_results.templ": 3, // deleting; the roster; a changed lesson (in the Go tests only)
   "web/ui/assignment_entry.templ": 5, // an extension; merging; opening a run; a new link; renaming
   "static/src/assignment.ts": 1, // what the settings add up to (in grading.test.ts)
+  "static/src/views/roster-preview.ts": 1, // what a roster would change (in assignment.test.ts)
   "web/ui/class.templ": 4, // a class's code; a cluster that the class is to come to; a second class, for which it comes there or ends
   "web/ui/error.templ": 2, // a link to a run that ended differently, opened anyhow; retrying a form (without TLS in the Go tests only)
   "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
