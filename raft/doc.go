@@ -78,6 +78,7 @@
 // Each clause of the algorithm is a Rule with a name, its section, what it demands and what goes wrong without it.
 // In the code, Node.permits checks a rule that can prevent a step, and Node.applies one that triggers an action. A
 // Tracer observes both, and their consequences. Without a Tracer a rule costs one branch. For teaching, rules
-// can be broken by configuration: Options.Broken. The transcripts in testdata/transcripts show small clusters with the
+// can be broken by configuration: Options.Broken. Node.violates and Node.omits are true only then, so skip their
+// branches to read the paper's algorithm. The transcripts in testdata/transcripts show small clusters with the
 // rules that decided, including broken ones.
 package raft

@@ -276,16 +276,20 @@ func (n *Node) watchRules() {
 // condition holds, or if the rule is broken. It is small enough to be inlined; the expensive part runs only if
 // somebody observes the rules.
 func (n *Node) permits(r Rule, holds bool) bool {
-	if n.watched {
-		n.report(r, holds)
-		return holds || n.opt.Broken.Has(r)
-	}
-	return holds
+	isBroken := n.watched && n.evaluate(r, holds)
+	return holds || isBroken
 }
 
 // ignores reports a rule that forbids the next step. It returns true if the step happens anyway because the
 // rule is broken.
 func (n *Node) ignores(r Rule) bool { return n.permits(r, false) }
+
+// violates reports a rule that limits a step, and returns whether the step exceeds that limit because the rule is
+// broken. The caller states the paper's line first, and the deliberate bug in the branch.
+func (n *Node) violates(r Rule, holds bool) bool {
+	isBroken := n.watched && n.evaluate(r, holds)
+	return !holds && isBroken
+}
 
 // applies reports a rule that triggers an action, and returns whether it does so now. It's up to the caller
 // what breaking the rule changes: see Breakable.
@@ -294,6 +298,22 @@ func (n *Node) applies(r Rule, holds bool) bool {
 		n.report(r, holds)
 	}
 	return holds
+}
+
+// omits reports a rule that triggers an action, and returns whether the action is due but left out because the
+// rule is broken.
+func (n *Node) omits(r Rule, due bool) bool {
+	isBroken := n.watched && n.evaluate(r, due)
+	return due && isBroken
+}
+
+// obeys reports a rule that has no condition, and returns true unless the rule is broken.
+func (n *Node) obeys(r Rule) bool { return n.applies(r, !n.broken(r)) }
+
+// evaluate reports a rule, and returns whether it is broken. It is separate so that its callers can be inlined.
+func (n *Node) evaluate(r Rule, holds bool) (isBroken bool) {
+	n.report(r, holds)
+	return n.opt.Broken.Has(r)
 }
 
 // report tells the tracer that a rule was evaluated.

@@ -20,7 +20,12 @@ const (
 )
 
 // ruleFunctions are the functions whose first argument is a rule.
-var ruleFunctions = map[string]role{"permits": decides, "ignores": decides, "applies": decides, "report": decides, "sendDurable": decides, "broken": breaks, "breaks": breaks, "Has": breaks}
+var ruleFunctions = map[string]role{
+	"permits": decides, "ignores": decides, "violates": decides,
+	"applies": decides, "omits": decides, "obeys": decides,
+	"report": decides, "sendDurable": decides,
+	"broken": breaks, "breaks": breaks, "Has": breaks,
+}
 
 // maxLit is the maximum length of a clause that is highlighted completely. Of a longer one only the condition is.
 const maxLit = 12
@@ -131,13 +136,13 @@ func roleOf(path []ast.Node) role {
 
 // around returns the clause at a position: the branch with the condition that contains it, otherwise the statement.
 func around(path []ast.Node, at token.Pos, role role) clause {
-	for _, n := range slices.Backward(path) {
+	for i, n := range slices.Backward(path) {
 		switch n := n.(type) {
 		case *ast.CaseClause:
 			return clause{role, n.Pos(), n.End(), n.Colon}
 		case *ast.IfStmt:
 			if at < n.Body.Pos() {
-				return clause{role, n.Pos(), n.Body.End(), n.Body.Pos()}
+				return clause{role, startOfIf(path[i-1], n), n.Body.End(), n.Body.Pos()}
 			}
 		case *ast.ForStmt:
 			if at < n.Body.Pos() {
@@ -151,6 +156,33 @@ func around(path []ast.Node, at token.Pos, role role) clause {
 		}
 	}
 	return clause{role, at, at, at}
+}
+
+// startOfIf returns where the clause of an if statement starts. If the branch is a deliberate bug, the paper's line is the assignment
+// just before it, so the clause starts there.
+func startOfIf(parent ast.Node, branch *ast.IfStmt) token.Pos {
+	block, ok := parent.(*ast.BlockStmt)
+	if !ok || !isDeliberateBug(branch) {
+		return branch.Pos()
+	}
+	i := slices.Index(block.List, ast.Stmt(branch))
+	if i == 0 {
+		return branch.Pos()
+	}
+	if assignment, ok := block.List[i-1].(*ast.AssignStmt); ok {
+		return assignment.Pos()
+	}
+	return branch.Pos()
+}
+
+// isDeliberateBug reports whether a branch runs only if a rule is broken.
+func isDeliberateBug(branch *ast.IfStmt) bool {
+	call, ok := branch.Cond.(*ast.CallExpr)
+	if !ok {
+		return false
+	}
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	return ok && (method.Sel.Name == "violates" || method.Sel.Name == "omits")
 }
 
 // conditional reports whether a statement is the first part of an if statement: `if x := ...; x`.

@@ -80,8 +80,6 @@ func (w *witness) note(id raft.NodeID, at raft.Micros, all []ran) {
 
 // unseen are rules for which the core reports nothing while the highlighted body runs, with the reason.
 var unseen = map[raft.Rule]string{
-	raft.RuleAckVerified:           "what names the rule is set in the branch itself",
-	raft.RuleCommitVerified:        "the commit index that is told is the one set there",
 	raft.RuleElectionAgain:         "what names the rule is set in the branch itself",
 	raft.RuleApplyCommitted:        "the entry that is applied was handed out there",
 	raft.RuleRefuseOldSnapshot:     "what names the rule is set in the branch itself",

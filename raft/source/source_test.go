@@ -119,3 +119,38 @@ func complete(t *testing.T, files string, source embed.FS) {
 		t.Errorf("embedded are %v, want %v", got, want)
 	}
 }
+
+// An event shows the paper's line and the check of the rule, but not the branch that runs only if the rule is broken.
+func TestThePapersLineIsHighlightedBeforeTheBug(t *testing.T) {
+	places, err := At(raft.RuleCommitVerified, Moment{Kind: "commit"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := places[0]
+	var lit []string
+	for _, n := range p.Lit {
+		lit = append(lit, strings.TrimSpace(p.Lines[n-p.First]))
+	}
+	if len(lit) != 2 || !strings.HasPrefix(lit[0], "commit := min(m.Commit, verified)") || !strings.HasPrefix(lit[1], "if n.violates(") {
+		t.Errorf("%s: %q", p.Function, lit)
+	}
+}
+
+func TestNoConditionNamesARuleTwice(t *testing.T) {
+	for _, r := range rules() {
+		places, err := Named(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		name := "Rule" + strings.ToUpper(r[:1]) + r[1:]
+		for _, p := range places {
+			for _, line := range p.Lines {
+				code, _, _ := strings.Cut(line, "//")
+				others := func(word string) bool { return word != name }
+				if len(slices.DeleteFunc(ruleWord.FindAllString(code, -1), others)) > 1 {
+					t.Errorf("%s: %s", p.File, strings.TrimSpace(line))
+				}
+			}
+		}
+	}
+}
