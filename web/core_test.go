@@ -12,7 +12,7 @@ import (
 // features are the packages around the core, each with the packages below it: see docs/internals/architecture.md.
 // Every other package is core, so a new one is checked until it is listed here.
 var features = map[string][]string{
-	"lessons":     {"lesson", "web/certificate", "internal/draw/figures", "internal/web/certificates", "internal/web/course", "internal/web/lessons"},
+	"lessons":     {"lesson", "web/certificate", "internal/draw/figures", "internal/sitesearch", "internal/web/certificates", "internal/web/course", "internal/web/lessons"},
 	"practice":    {"internal/practice", "internal/web/practice"},
 	"homework":    {"internal/homework", "internal/web/assignments", "internal/web/lti", "internal/web/progress"},
 	"classes":     {"classroom", "web/hall", "internal/web/classes"},

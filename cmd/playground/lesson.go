@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftplayground/internal/web/practice"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
@@ -127,7 +127,7 @@ func checkDirs(dirs []string, o routeOptions, stdout, stderr io.Writer) int {
 		dirs = []string{"."}
 	}
 	if len(dirs) == 0 {
-		all, problems := lesson.BuiltIn(practice.LessonOptions())
+		all, problems := lesson.BuiltIn(bank.LessonOptions())
 		return checkLessons(all, problems, nil, "", o, stdout)
 	}
 	checks := make([]func() int, len(dirs))
@@ -138,7 +138,7 @@ func checkDirs(dirs []string, o routeOptions, stdout, stderr io.Writer) int {
 			return exitUnusable
 		}
 		checks[i] = func() int {
-			all, problems := lesson.LoadAll(files, practice.LessonOptions())
+			all, problems := lesson.LoadAll(files, bank.LessonOptions())
 			return checkLessons(all, problems, files, shown, o, stdout)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftplayground/internal/web/practice"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/lesson"
 )
 
@@ -25,7 +25,7 @@ func printCards(_ context.Context, args []string, _ environment, stdout, stderr 
 		fmt.Fprintln(stderr, "playground: lesson cards:", err)
 		return exitUnusable
 	}
-	all, problems := lesson.LoadAll(files, practice.LessonOptions())
+	all, problems := lesson.LoadAll(files, bank.LessonOptions())
 	if problems != nil {
 		return checkLessons(nil, problems, files, shown, routeOptions{}, stdout)
 	}

@@ -18,13 +18,13 @@ import (
 
 	"raftplayground/classroom/register"
 	"raftplayground/internal/budget"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/process/desktop"
 	"raftplayground/internal/process/listen"
 	"raftplayground/internal/store/disk"
 	"raftplayground/internal/store/layout"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/transfer"
-	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/ops"
 	"raftplayground/replicas/jetstream"
@@ -234,7 +234,7 @@ func openLibrary(dir string, log *slog.Logger) (*lesson.Library, error) {
 	if err != nil {
 		return nil, err
 	}
-	return lesson.NewLibrary(own, practice.LessonOptions(), log)
+	return lesson.NewLibrary(own, bank.LessonOptions(), log)
 }
 
 // ownLessons opens a directory that has a folder for each lesson, or is itself a lesson. It returns nil if dir is empty.

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"raftplayground/internal/sitesearch"
 	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
@@ -33,7 +34,7 @@ type Handlers struct {
 	Packaging *drawing.Limiter
 
 	figures figureCache
-	index   searchCache
+	search  sitesearch.Searcher
 }
 
 // List shows the Learn page, or search results if the query has a search term.
@@ -70,12 +71,8 @@ func (h *Handlers) searchUnder(w http.ResponseWriter, r *http.Request, prefix st
 	d := h.pageData(r, prefix)
 	d.Question = question(r)
 	if d.Question != "" {
-		index := exportedIndex()
-		if index == nil {
-			hosted := h.Course.Personalize != nil
-			index = h.index.get(h.Course.All(), hosted)
-		}
-		d.Found = index.search(d.Question, d.Printer)
+		hosted := h.Course.Personalize != nil
+		d.Found = h.search.Find(d.Question, d.Printer, h.Course.All, hosted)
 	}
 	return h.render(w, r, ui.SearchPage(d))
 }

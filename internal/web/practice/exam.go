@@ -58,19 +58,9 @@ func parseExam(query url.Values) (e bank.Exam, err error) {
 	return e, err
 }
 
-// ideaNames returns the ideas that have exercises.
-func ideaNames() (names []string) {
-	for _, idea := range practice.Ideas() {
-		if bank.TopLevel(idea) > 0 {
-			names = append(names, string(idea))
-		}
-	}
-	return names
-}
-
 // parseIdeas returns the named ideas in the order of the course.
 func parseIdeas(names []string) ([]practice.Idea, error) {
-	known := ideaNames()
+	known := bank.IdeaNames()
 	for _, name := range names {
 		if !slices.Contains(known, name) {
 			return nil, httpx.BadParam("idea", name, "one of "+strings.Join(known, ", "))

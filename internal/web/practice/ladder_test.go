@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/practice/puzzle"
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
@@ -89,7 +90,7 @@ func TestASavedVerdictKeepsItsKey(t *testing.T) {
 }
 
 func TestEveryIntroductionHasTheVerdictOfItsBug(t *testing.T) {
-	library, err := lesson.NewLibrary(nil, LessonOptions(), slog.New(slog.DiscardHandler))
+	library, err := lesson.NewLibrary(nil, bank.LessonOptions(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +113,7 @@ func TestEveryIntroductionHasTheVerdictOfItsBug(t *testing.T) {
 }
 
 func TestBeTheServerMixesTheRoles(t *testing.T) {
-	in, kinds := request{Kind: anyRole, Level: 1}, map[string]bool{}
+	in, kinds := request{Kind: bank.AnyRole, Level: 1}, map[string]bool{}
 	for range 8 {
 		e := ask(t, &in)
 		if kinds[e.Kind] = true; !isRole(e.Kind) || e.Idea == practice.Paxos {

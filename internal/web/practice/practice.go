@@ -22,28 +22,12 @@ import (
 
 //go:generate go run raftplayground/web/ui/generate
 
-// mixed takes the place of a kind in the URL of a page that mixes all kinds.
-const mixed = "mix"
-
 // Handlers serves practice.
 type Handlers struct {
 	Site   *httpx.Site
 	Course *course.Course
 	// Slots limits how many exercises are generated at once.
 	Slots *budget.Pool
-}
-
-// Paths returns the paths of all pages, for an exported site to render in advance.
-func Paths() []string {
-	paths := []string{"/practice", "/practice/exam", "/practice/teaching", "/practice/print"}
-	names := []string{mixed, anyRole}
-	for _, kind := range bank.Kinds() {
-		names = append(names, kind.Family())
-	}
-	for _, name := range names {
-		paths = append(paths, "/practice/"+name, "/embed/practice/"+name)
-	}
-	return paths
 }
 
 // catalog is what the script needs besides the exercises: see Catalog in static/src/practice/api.ts.
@@ -169,9 +153,9 @@ func (h *Handlers) drill(w http.ResponseWriter, r *http.Request, embed *ui.Embed
 	title := p.T("ui.practice.title")
 	if kind, err := bank.KindOf(practice.ID{Kind: name, Level: 1}); err == nil && name == kind.Family() {
 		title = kind.Title(p)
-	} else if name == anyRole {
+	} else if name == bank.AnyRole {
 		title = p.T("ui.practice.anyRole")
-	} else if name != mixed {
+	} else if name != bank.Mixed {
 		return httpx.ErrNotFound
 	}
 	if _, err := queryNumber(query, "level", 1, practice.Levels, 1); err != nil {

@@ -15,7 +15,7 @@ import (
 func TestARoundNeverRepeatsATemplateAndAlwaysHasAHint(t *testing.T) {
 	p := i18n.For(i18n.English)
 	var requests []request
-	for _, idea := range ideaNames() {
+	for _, idea := range bank.IdeaNames() {
 		requests = append(requests, request{Idea: idea})
 	}
 	for _, kind := range bank.Kinds() {
@@ -76,7 +76,7 @@ func TestAReviewAimsAtTheSameMisconception(t *testing.T) {
 
 func TestEveryIdeaLinksToAStepOfTheCourse(t *testing.T) {
 	var steps []string
-	library, err := lesson.NewLibrary(nil, LessonOptions(), slog.New(slog.DiscardHandler))
+	library, err := lesson.NewLibrary(nil, bank.LessonOptions(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +108,7 @@ func TestEveryIdeaLinksToAStepOfTheCourse(t *testing.T) {
 }
 
 func BenchmarkNextExercise(b *testing.B) {
-	ideas := ideaNames()
+	ideas := bank.IdeaNames()
 	for i := 0; b.Loop(); i++ {
 		in := request{Idea: ideas[i%len(ideas)], Version: bank.Version, Level: 2, Seed: uint64(i), Single: true}
 		if _, err := in.fresh(b.Context(), i18n.For(i18n.English)); err != nil {

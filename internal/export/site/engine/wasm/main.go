@@ -15,8 +15,8 @@ import (
 	"syscall/js"
 
 	"raftplayground/internal/export/site/engine"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/process/ondemand"
-	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/static"
 )
@@ -54,7 +54,7 @@ func start() (*engine.Engine, error) {
 		}
 	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	library, err := lesson.NewLibrary(own, practice.LessonOptions(), log)
+	library, err := lesson.NewLibrary(own, bank.LessonOptions(), log)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package lessons
+package sitesearch
 
 import (
 	"os"
@@ -103,7 +103,7 @@ func TestEveryQuestionHasAPlaceAndBothLanguages(t *testing.T) {
 	for url, questions := range site {
 		all = append(all, questions...)
 		if !slices.ContainsFunc(x.documents[i18n.English], func(d document) bool { return nameOf(d.Found) == url && len(d.questions) == len(questions) }) {
-			t.Errorf("search_faq.yaml names %s, which the search doesn't have", url)
+			t.Errorf("faq.yaml names %s, which the search doesn't have", url)
 		}
 	}
 	for _, l := range x.lessons {
@@ -193,9 +193,9 @@ func TestSearchOffersAClassOnlyOnAServer(t *testing.T) {
 }
 
 func TestSearchFollowsCustomLessons(t *testing.T) {
-	var cache searchCache
+	var cache Searcher
 	for _, animal := range []string{"zebra", "okapi"} {
-		l, err := lesson.Load(os.DirFS("../../../lesson/testdata/lessons"), "01-first", lesson.Options{})
+		l, err := lesson.Load(os.DirFS("../../lesson/testdata/lessons"), "01-first", lesson.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package practice
+package bank
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftplayground/internal/practice"
-	"raftplayground/internal/practice/bank"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
@@ -23,11 +22,11 @@ func checkExercise(e lesson.Exercise) error {
 		id.Seed = *e.Seed
 	}
 	if e.Idea != "" {
-		if !slices.Contains(ideaNames(), e.Idea) {
-			return fmt.Errorf("there is no idea %q; use one of %s", e.Idea, strings.Join(ideaNames(), ", "))
+		if !slices.Contains(IdeaNames(), e.Idea) {
+			return fmt.Errorf("there is no idea %q; use one of %s", e.Idea, strings.Join(IdeaNames(), ", "))
 		}
-		id.Kind = bank.Kinds()[0].Name // any kind will do for checking the level and the seed
+		id.Kind = Kinds()[0].Name // any kind will do for checking the level and the seed
 	}
-	_, err := bank.KindOf(id)
+	_, err := KindOf(id)
 	return err
 }

@@ -1,4 +1,4 @@
-package lessons
+package sitesearch
 
 import (
 	"bytes"
@@ -15,8 +15,8 @@ import (
 	"raftplayground/web/ui"
 )
 
-// SearchArchive is the name under which an exported site's engine downloads the result of ExportSearch.
-const SearchArchive = "search"
+// Archive is the name under which an exported site's engine downloads the result of Export.
+const Archive = "search"
 
 // packedIndex is a searchIndex without maps, whose random order would give the file a new name in every export.
 type packedIndex struct {
@@ -37,8 +37,8 @@ type packedDocument struct {
 
 type packedParagraph struct{ Text, Anchor string }
 
-// ExportSearch returns the gzipped search index of an exported site, so that readers' browsers don't have to parse every lesson.
-func ExportSearch(all []*lesson.Lesson) ([]byte, error) {
+// Export returns the gzipped search index of an exported site, so that readers' browsers don't have to parse every lesson.
+func Export(all []*lesson.Lesson) ([]byte, error) {
 	var file bytes.Buffer
 	w := gzip.NewWriter(&file)
 	err := errors.Join(gob.NewEncoder(w).Encode(newSearchIndex(all, false).pack()), w.Close())
@@ -48,7 +48,7 @@ func ExportSearch(all []*lesson.Lesson) ([]byte, error) {
 // exportedIndex is nil if the export has no index that this engine can read. A SCORM package has none.
 var exportedIndex = sync.OnceValue(func() *searchIndex {
 	var p packedIndex
-	if !ondemand.Enabled || gob.NewDecoder(bytes.NewReader(ondemand.Download(SearchArchive))).Decode(&p) != nil {
+	if !ondemand.Enabled || gob.NewDecoder(bytes.NewReader(ondemand.Download(Archive))).Decode(&p) != nil {
 		return nil
 	}
 	return p.unpack()

@@ -1,4 +1,4 @@
-package practice
+package bank
 
 import (
 	"encoding/json"
@@ -8,7 +8,6 @@ import (
 	"testing/fstest"
 
 	"raftplayground/internal/practice"
-	"raftplayground/internal/practice/bank"
 	"raftplayground/lesson"
 )
 
@@ -59,7 +58,7 @@ func TestEveryCourseLessonHasExercises(t *testing.T) {
 			t.Errorf("add the lesson %s to internal/practice/ideas.go", l.Name)
 		}
 		for _, idea := range ideas {
-			if bank.TopLevel(idea) == 0 {
+			if TopLevel(idea) == 0 {
 				t.Errorf("%s teaches %s, which has no exercises", l.Name, idea)
 			}
 		}
