@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/web/httpx"
-	"raftplayground/internal/web/middleware"
+	"raftplayground/web/internal/httpx"
+	"raftplayground/web/internal/middleware"
 )
 
 func mustProxies(t *testing.T, list string) []netip.Prefix {

@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"raftplayground/internal/web/api"
 	"raftplayground/session"
+	"raftplayground/web/internal/api"
 )
 
 // worstRun is a run that is costly in its own way.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/web/gate"
+	"raftplayground/web/internal/gate"
 )
 
 const (

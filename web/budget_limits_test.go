@@ -12,11 +12,11 @@ import (
 	"testing"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/web/middleware"
-	"raftplayground/internal/web/problem"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
+	"raftplayground/web/internal/middleware"
+	"raftplayground/web/internal/problem"
 	"raftplayground/web/moment"
 )
 

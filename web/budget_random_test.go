@@ -23,9 +23,9 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/web/httpserver"
-	"raftplayground/internal/web/middleware"
 	"raftplayground/session"
+	"raftplayground/web/internal/httpserver"
+	"raftplayground/web/internal/middleware"
 )
 
 var (

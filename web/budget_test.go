@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/web/middleware"
+	"raftplayground/web/internal/middleware"
 
 	"github.com/go-chi/chi/v5"
 )

@@ -22,9 +22,9 @@ import (
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
-	"raftplayground/internal/web/httpserver"
 	"raftplayground/lesson"
 	"raftplayground/session"
+	"raftplayground/web/internal/httpserver"
 )
 
 // largest is a server on which everything that a route can refer to is as large as its limits allow.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/web/httpx"
+	"raftplayground/web/internal/httpx"
 )
 
 var teacherPath = httpx.TeacherPath

@@ -12,14 +12,14 @@ import (
 // features are the packages around the core, each with the packages below it: see docs/internals/architecture.md.
 // Every other package is core, so a new one is checked until it is listed here.
 var features = map[string][]string{
-	"lessons":     {"lesson", "web/certificate", "internal/draw/figures", "internal/sitesearch", "internal/web/certificates", "internal/web/course", "internal/web/lessons"},
-	"practice":    {"internal/practice", "internal/web/practice"},
-	"homework":    {"internal/homework", "internal/web/assignments", "internal/web/lti", "internal/web/progress"},
-	"classes":     {"classroom", "web/hall", "internal/web/classes"},
-	"experiments": {"hunt", "internal/experiment", "internal/web/experiments", "internal/web/repeats"},
-	"ranges":      {"internal/ranges", "internal/web/ranges"},
-	"exports":     {"raft/export", "web/picture", "internal/export", "internal/web/drawing", "internal/web/embeds", "internal/web/exports", "internal/web/stories"},
-	"debugger":    {"attach", "web/attached", "internal/debug", "internal/web/traces"},
+	"lessons":     {"lesson", "web/certificate", "internal/draw/figures", "internal/sitesearch", "web/internal/certificates", "web/internal/course", "web/internal/lessons"},
+	"practice":    {"internal/practice", "web/internal/practice"},
+	"homework":    {"internal/homework", "web/internal/assignments", "web/internal/lti", "web/internal/progress"},
+	"classes":     {"classroom", "web/hall", "web/internal/classes"},
+	"experiments": {"hunt", "internal/experiment", "web/internal/experiments", "web/internal/repeats"},
+	"ranges":      {"internal/ranges", "web/internal/ranges"},
+	"exports":     {"raft/export", "web/picture", "internal/export", "web/internal/drawing", "web/internal/embeds", "web/internal/exports", "web/internal/stories"},
+	"debugger":    {"attach", "web/attached", "internal/debug", "web/internal/traces"},
 }
 
 // assembly puts the core and the features together, or tests and builds them.

@@ -9,19 +9,19 @@ import (
 	"testing"
 )
 
-// The core packages in internal/web must work without a shared server, so they can't depend on hosted code.
+// The core packages in web/internal must work without a shared server, so they can't depend on hosted code.
 func TestCoreGroupsDoNotImportHostedCode(t *testing.T) {
 	const module = "raftplayground/"
 	hosted := []string{"classroom", "replicas", "ops",
-		"internal/web/assignments", "internal/web/classes", "internal/web/forward", "internal/web/health", "internal/web/lti", "internal/web/progress"}
+		"web/internal/assignments", "web/internal/classes", "web/internal/forward", "web/internal/health", "web/internal/lti", "web/internal/progress"}
 	// Every other package is checked, so a new one can't be forgotten.
-	entries, err := os.ReadDir("../internal/web")
+	entries, err := os.ReadDir("internal")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var core []string
 	for _, entry := range entries {
-		if entry.IsDir() && !slices.Contains(hosted, "internal/web/"+entry.Name()) {
+		if entry.IsDir() && !slices.Contains(hosted, "web/internal/"+entry.Name()) {
 			core = append(core, entry.Name())
 		}
 	}
@@ -49,6 +49,6 @@ func TestCoreGroupsDoNotImportHostedCode(t *testing.T) {
 		}
 	}
 	for _, name := range core {
-		visit("internal/web/" + name)
+		visit("web/internal/" + name)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"raftplayground/internal/homework/lti"
-	"raftplayground/internal/web/assignments"
-	ltiweb "raftplayground/internal/web/lti"
+	"raftplayground/web/internal/assignments"
+	ltiweb "raftplayground/web/internal/lti"
 )
 
 // addLTI builds the handler group for course platforms. It needs the assignments' group.

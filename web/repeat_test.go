@@ -11,8 +11,8 @@ import (
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/experiment/repeat/report"
-	"raftplayground/internal/web/problem"
-	"raftplayground/internal/web/repeats"
+	"raftplayground/web/internal/problem"
+	"raftplayground/web/internal/repeats"
 )
 
 // minorityWins turns off the majority rule, so two candidates that time out close together can both win.

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"raftplayground/internal/testkit/memnet"
-	"raftplayground/internal/web/httpserver"
 	"raftplayground/session"
 	"raftplayground/session/journal"
+	"raftplayground/web/internal/httpserver"
 	"raftplayground/web/wsconn"
 )
 

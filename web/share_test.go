@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/web/links"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
+	"raftplayground/web/internal/links"
 	"raftplayground/web/moment"
 )
 

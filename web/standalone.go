@@ -4,8 +4,8 @@ import (
 	"log/slog"
 	"net/http"
 
-	"raftplayground/internal/web/middleware"
 	"raftplayground/session"
+	"raftplayground/web/internal/middleware"
 	"raftplayground/web/wsconn"
 )
 

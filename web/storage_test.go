@@ -18,10 +18,10 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/web/httpx"
 	"raftplayground/replicas"
 	"raftplayground/session"
 	"raftplayground/session/journal"
+	"raftplayground/web/internal/httpx"
 	"raftplayground/web/moment"
 )
 

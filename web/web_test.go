@@ -14,13 +14,13 @@ import (
 	"testing"
 	"time"
 
-	"raftplayground/internal/web/api"
-	"raftplayground/internal/web/classes"
-	"raftplayground/internal/web/embeds"
-	"raftplayground/internal/web/httpx"
-	"raftplayground/internal/web/links"
-	"raftplayground/internal/web/middleware"
 	"raftplayground/session"
+	"raftplayground/web/internal/api"
+	"raftplayground/web/internal/classes"
+	"raftplayground/web/internal/embeds"
+	"raftplayground/web/internal/httpx"
+	"raftplayground/web/internal/links"
+	"raftplayground/web/internal/middleware"
 	"raftplayground/web/wsconn"
 )
 

@@ -139,7 +139,7 @@ var composed = regexp.MustCompile("`(ui\\.[\\w.]*)\\$\\{[^}]*\\}(\\w*)`")
 
 // Every key in the sources exists in the catalogue, and every text of the catalogue is used.
 func TestKeysMatchSources(t *testing.T) {
-	sources := readSources(t, "../../cmd", "../../session", "../../classroom", "../../raft/sim", "../../web", "../../internal/web", "../../internal/homework", "../../internal/sitesearch", "../../internal/draw", "../../internal/export", "../../internal/debug", "../../static/src")
+	sources := readSources(t, "../../cmd", "../../session", "../../classroom", "../../raft/sim", "../../web", "../../internal/homework", "../../internal/sitesearch", "../../internal/draw", "../../internal/export", "../../internal/debug", "../../static/src")
 	used := make(map[string]bool)
 	for file, content := range sources {
 		for _, match := range literal.FindAllStringSubmatch(content, -1) {
