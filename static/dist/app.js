@@ -1,1 +1,1 @@
-import{Bd as a,Cd as t,vd as r}from"./chunk-6PGOFKDN.js";await a();t(r());
+import{Fd as a,Gd as t,zd as r}from"./chunk-XYHZHOBA.js";await a();t(r());
