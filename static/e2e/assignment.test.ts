@@ -304,7 +304,7 @@ test("an assigned lesson counts however the student gets there, and earlier work
   await student.getByRole("link", { name: "Week 1 · Ann" }).waitFor();
   await fitsWidth(student);
   await student.goto(`${site}/lessons/one-vote`, { waitUntil: "commit" });
-  await student.getByText("Counts toward “Week 1” for Ann.").waitFor();
+  await student.getByText("Counts toward “Week 1” for Ann.", { exact: true }).waitFor();
   await finishLesson(student);
   await student.locator("[data-lesson=one-vote] .done").waitFor();
 

@@ -137,6 +137,7 @@ test("a teacher shows the code, sees who follows, asks, shows a student's run, a
   // The code, by keyboard alone, as large as the screen.
   await teacher.tabTo(".room .join");
   await teacher.press("Enter");
+  await teacher.dialog.locator("img").waitFor(); // the server has named the addresses
   assert.match(await teacher.dialog.innerText(), new RegExp(`${new URL(room.url).host}/class\\s+K7M-2QX`));
   await page.waitForFunction(() => (document.querySelector("dialog[open] img") as HTMLImageElement | null)?.naturalWidth !== 0);
   const box = await teacher.dialog.boundingBox();
