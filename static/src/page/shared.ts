@@ -11,6 +11,7 @@ import "../class/figures";
 import "../lesson/presenter";
 import "../views/dialogs/fields";
 import "../views/share/links";
+import "../views/share/reach";
 import "../wire/story";
 import "../words/broken-rules";
 import "../words/rule-search";
