@@ -1,1 +1,1 @@
-import{Fd as a,Gd as t,zd as r}from"./chunk-J7GLS26V.js";await a();t(r());
+import{Ad as r,Gd as a,Hd as t}from"./chunk-XSU4EFQJ.js";await a();t(r());
