@@ -257,7 +257,7 @@ func TestALessonOutlivesTheServer(t *testing.T) {
 		t.Fatalf("it is made as %s", made)
 	}
 	ask(http.MethodPost, url+"s/"+id+"/do", `{"do":"timeout","server":"S1"}`)
-	const want = `"lesson":{"name":"first","step":"elect","reached":{"elect":["s1","asked"]},"here":["s1","asked"],"actions":1}`
+	const want = `"lesson":{"name":"first","step":"elect","reached":{"elect":["s1","asked"]},"here":["s1","asked"],"actions":1,"actionTimes":[0]}`
 	if state := ask(http.MethodGet, url+"s/"+id+"/state", ""); !strings.Contains(state, want) {
 		t.Errorf("the state is %.600s", state)
 	}
