@@ -243,7 +243,7 @@ func (t *Table) guessNames() {
 	}
 }
 
-// spellsNames reports whether most addresses in a column have a part of their own row's name or its ID, unlike a lab partner's.
+// spellsNames reports whether most addresses in a column contain a part of the row's name, or its ID. A lab partner's don't.
 func (t *Table) spellsNames(column int) bool {
 	return mostly(t.sample(), func(row spreadsheet.Row) bool {
 		mailbox, _, _ := strings.Cut(strings.ToLower(row.Cell(column)), "@")

@@ -24,7 +24,7 @@ func (r *replica) hasExited() bool {
 	}
 }
 
-// wantDataLoss waits until the replica has exited with a failure, a reason and the cure.
+// wantDataLoss waits until the replica has exited with an error that gives the reason and the fix.
 func (r *replica) wantDataLoss(reason string) {
 	r.t.Helper()
 	cluster.Wait(r.t, "the replica to exit", r.hasExited)

@@ -11,7 +11,7 @@ export type Axis = {
 
 export const trueScale: Axis = { position: (at) => at, instant: (position) => position };
 
-/** The servers that campaigned in vain. */
+/** The servers that campaigned and lost. */
 export type Failed = { readonly servers: readonly ServerName[] };
 
 /** A stretch without news. Its band is drawn between two positions. */
