@@ -62,3 +62,13 @@ func TestVotesAreCountedOnlyForAShortage(t *testing.T) {
 		t.Errorf("S2 can't ask for votes, but got %s", text(a.Claims))
 	}
 }
+
+func TestPartitionThatReplacedAnotherIsStatedOnce(t *testing.T) {
+	a := tell(t, 5, nil, `
+		1000 "partition","groups":[["S4","S5"]]
+		2400 "partition","groups":[["S1"]]`, 4000).ask(why.Query{Question: why.Leader})
+	causes := i18n.For(i18n.English).Summary(&a).Rule
+	if !strings.Contains(causes, "S4 and S5 were cut off") || strings.Count(causes, "cut off from S2, S3, S4 and S5") != 1 {
+		t.Error(causes)
+	}
+}

@@ -31,7 +31,7 @@ func (r *recorder) forgetHealedLinks() {
 	r.suspects = r.where(func(x *faults.Suspect) bool { return x.Code != "cut" || len(x.Links) > 0 })
 }
 
-// remainingCuts returns what is left of the cuts that are told in the past tense because some of their links are healed.
+// remainingCuts returns the links that are still cut in partly healed cuts, which the text describes in the past tense.
 func (r *recorder) remainingCuts(told []answer.Culprit) (all []answer.Culprit) {
 	isHealed := func(l [2]raft.NodeID) bool { return !slices.Contains(r.State.Cuts, l) }
 	isPresent := func(c answer.Culprit) bool { return c.Code == "cut" && c.Until == 0 }
@@ -43,7 +43,14 @@ func (r *recorder) remainingCuts(told []answer.Culprit) (all []answer.Culprit) {
 		return nil
 	}
 	for _, f := range faults.Separations(r.State.Cuts, len(r.Servers)) {
-		all = append(all, answer.Culprit{Code: "cut", Facts: f})
+		isSame := func(c answer.Culprit) bool { return c.Code == "cut" && c.Span == 0 && sameLinks(c.Links, f.Links) }
+		if !slices.ContainsFunc(told, isSame) {
+			all = append(all, answer.Culprit{Code: "cut", Facts: f})
+		}
 	}
 	return all
+}
+
+func sameLinks(a, b [][2]raft.NodeID) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(l [2]raft.NodeID) bool { return !slices.Contains(b, l) })
 }
