@@ -38,3 +38,21 @@ test("a later slot is chosen while an earlier one is open, and a gap is drawn as
   await gap.click();
   await v.page.getByRole("menu").getByText(words("paxos.ui.log.cellGap", { server: "S3", index: "4" })).waitFor();
 });
+
+test("side by side, a main button that is a link doesn't take the color of the card's links", async ({ program, visit }) => {
+  // The card suggests the course after a write, a leader's crash and a partition.
+  const actions = [
+    { at: 700_000, do: "write", key: "x", value: "1" },
+    { at: 1_600_000, do: "crash", server: "S3" },
+    { at: 2_800_000, do: "restart", server: "S3" },
+    { at: 3_600_000, do: "partition", groups: [["S3", "S4"]] },
+    { at: 5_000_000, do: "healAll" },
+  ];
+  const { session } = await program.create({ scenario: { version: 1, seed: 23, servers: 5, actions, until: 6_000_000 } });
+  const { page } = await visit(`${session.url}/beside`);
+  const [text, background] = await page.locator("pg-next a.main").evaluate((link) => {
+    const { color, backgroundColor } = getComputedStyle(link);
+    return [color, backgroundColor];
+  });
+  assert.notEqual(text, background);
+});
