@@ -136,6 +136,7 @@ test("Try it yourself says nothing about rules that the story hasn't explained",
     await page.locator(".try").click();
     const live = page.frameLocator("#player iframe");
     await live.locator("pg-narration h2", { hasText: "S1" }).waitFor();
+    await live.locator("pg-summary .leads").first().waitFor();
     assert.doesNotMatch(await live.locator("body").innerText(), /rule|term|fail|violat/i);
   }
 });
