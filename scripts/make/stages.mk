@@ -24,11 +24,11 @@ test-stages:
 	@$(side-by-side) node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
 	@echo "Running the tests. Each group prints its results when it ends."
-	@$(side-by-side) $(GO_TESTS) test-smoke $(if $(short),test-unit) check-types SHORT=$(short)
+	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types SHORT=$(short)
 	$(call step,make test passed)
 
-# `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs the Go tests in full.
-# It then leaves the TypeScript unit tests, and the Go tests that need the detector, to test-rest, so that none runs twice.
+# `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs both in full.
+# It then leaves the Go tests that need the detector to test-rest, so that none runs twice.
 GO_TESTS := test-quick
 short = $(filter test-quick,$(GO_TESTS))
 
@@ -52,4 +52,4 @@ test-rest: ## only what test-all adds to make test
 # run next to steps that wait for no clock, and those get the lowest priority.
 .PHONY: test-background
 test-background:
-	@nice -n 19 $(side-by-side) test-unit staticcheck vet test-etcd check-cross
+	@nice -n 19 $(side-by-side) staticcheck vet test-etcd check-cross
