@@ -1,4 +1,4 @@
-// The playback bar and its buttons. src/views/spacetime/summary.test.ts checks what the bar says about other runs.
+// The playback bar and its buttons. src/views/bar/summary.test.ts checks what the bar says about other runs.
 
 import assert from "node:assert/strict";
 import type { Route } from "playwright-core";

@@ -20,7 +20,7 @@ import { NoticeBoard } from "../views/notices/notice";
 import { Gestures } from "../views/ring/gestures";
 import { Ring } from "../views/ring/ring";
 import { Terms } from "../views/shared/glossary-tooltip";
-import { Track } from "../views/spacetime/track";
+import { Track } from "../views/bar/track";
 import { Chapters } from "../views/story/chapters";
 import { ViewSwitch } from "../views/table/view-switch";
 import type { Surroundings } from "../wire/connection";

@@ -28,14 +28,14 @@ import type { Run } from "../../testkit/story-conditions";
 import type { ClusterAction } from "../../wire/action-table";
 import { en, enPaxos, inPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
+import { piecesOf } from "../bar/pieces";
+import { Summary } from "../bar/summary";
 import { reasonMarks } from "../log/marks";
 import { captionsOf } from "./captions";
 import { type Chart, chartOf } from "./chart";
 import { gutter, type Picture, picture, type Timing, topRow } from "./picture";
-import { piecesOf } from "./pieces";
 import type { Caption } from "./row";
 import { type Scale, xOf } from "./scale";
-import { Summary } from "./summary";
 import { markWordings } from "./wordings";
 
 type Report = (kind: string, holds: unknown, what?: string) => void;

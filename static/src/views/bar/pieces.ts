@@ -2,12 +2,12 @@
 // A name starts at its instant, and never moves to find room. No DOM: a summary in, pieces out.
 
 import type { Micros } from "../../wire/protocol";
-import type { Mark } from "./chart";
+import type { Mark } from "../spacetime/chart";
+import type { Writer } from "../spacetime/wordings";
 import type { Phase } from "./phase";
 import { faultName, leadershipName, type Named, noteName, oldLeaderName, requestName } from "./piece-names";
 import type { Request } from "./request";
 import type { Stretch, Summary } from "./summary";
-import type { Writer } from "./wordings";
 
 /** In pixels. A bar that hasn't ended has no right edge, and a point has no width. */
 type Placed = Named & { readonly left: number; right: number | undefined };

@@ -2,7 +2,7 @@
 // quickly at first and then hardly at all, so idle time takes little room, and nothing that is drawn ever moves.
 
 import type { Micros } from "../../wire/protocol";
-import type { Point } from "./chart";
+import type { Point } from "../spacetime/chart";
 
 /** A stretch gains up to `most` units, of about 7 px on a laptop, and has half of them after the time `half`. */
 type Gain = { readonly most: number; readonly half: Micros };

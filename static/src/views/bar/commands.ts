@@ -3,8 +3,8 @@
 
 import type { Past } from "../../run/past";
 import type { EventOf } from "../../wire/protocol";
+import type { Outcome } from "../spacetime/writes";
 import type { Request } from "./request";
-import type { Outcome } from "./writes";
 
 /** The commands that reach a log for the first time. */
 export function newCommands({ entries, at, seq }: EventOf<"append">, known: readonly Request[]): Request[] {

@@ -4,12 +4,12 @@
 import type { Past, Recorded } from "../../run/past";
 import type { Spans } from "../../run/spans";
 import type { Branch, Micros, Travel } from "../../wire/protocol";
-import { type Call, type Chart, chartOf, type Mark, type MarkKind, type Point } from "./chart";
+import { type Call, type Chart, chartOf, type Mark, type MarkKind, type Point } from "../spacetime/chart";
+import { type Outcome, outcomeOf } from "../spacetime/writes";
 import { newCommands, outcomeAt } from "./commands";
 import { hasNews, isSamePhase, type Phase, phaseOf } from "./phase";
 import type { Request } from "./request";
 import { type Room, Ruler } from "./ruler";
-import { type Outcome, outcomeOf } from "./writes";
 
 /** It lasts until the next one. Without a phase, the page hasn't seen its events. */
 export type Stretch = Point & { readonly phase: Phase | undefined };

@@ -1,7 +1,7 @@
 // A request as the playback bar shows it: a client's call, or a command that a leader was given directly.
 
-import type { Point } from "./chart";
-import type { Outcome } from "./writes";
+import type { Point } from "../spacetime/chart";
+import type { Outcome } from "../spacetime/writes";
 
 export type Request = Point & {
   readonly id: number;

@@ -3,10 +3,10 @@
 import type { ServerName } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { type Sides, sidesOf } from "../ring/sides";
-import type { Mark } from "./chart";
+import type { Mark } from "../spacetime/chart";
+import { markWordings, outcomeTexts } from "../spacetime/wordings";
+import type { Outcome } from "../spacetime/writes";
 import type { Phase } from "./phase";
-import { markWordings, outcomeTexts } from "./wordings";
-import type { Outcome } from "./writes";
 
 /** The classes of track.css. Unlike a `note`, a `setting` or an `alarm` keeps its mark without a name. */
 type Look =
