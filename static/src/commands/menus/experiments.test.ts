@@ -38,3 +38,21 @@ test("a split vote times out every follower at one moment, so that each votes fo
     ["crash S2", "timeout S1", "timeout S3", "timeout S4"],
   );
 });
+
+test("a power cut crashes and restarts a frozen server too", () => {
+  const servers = [
+    server("S1", { status: "frozen" }),
+    server("S2", { role: "leader" }),
+    server("S3"),
+    server("S4"),
+    server("S5", { status: "crashed" }),
+  ];
+  const now = acting({ state: state({ founders: servers.map((one) => one.server), servers }) });
+  const { intent, why } = experiments(now).find(({ verb }) => verb === "power") ?? {};
+  assert.equal(why, undefined);
+  assert.ok(intent?.kind === "sequence");
+  assert.deepEqual(
+    intent.commands.map((command) => Object.values(command).join(" ")),
+    ["crash", "restart"].flatMap((verb) => ["S1", "S2", "S3", "S4"].map((name) => `${verb} ${name}`)),
+  );
+});

@@ -14,6 +14,7 @@ export function experiments(now: Context): readonly Action[] {
   const { state, words } = now;
   const leader = leading(state);
   const running = state.servers.filter(({ status }) => status === "up");
+  const powered = state.servers.filter(({ status }) => status !== "crashed");
   const followers = running.filter(({ role }) => role !== "leader");
   const each = (verb: "crash" | "restart" | "timeout" | "freeze", servers: readonly Server[]): readonly Command[] =>
     servers.map(({ server }) => ({ do: verb, server }));
@@ -46,7 +47,7 @@ export function experiments(now: Context): readonly Action[] {
       experiment("majority", () => [...each("crash", followers.slice(tooFew)), { ...request(state), pinned: true }]),
       experiment("isolate", () => [{ do: "partition", groups }, request(state)]),
       experiment("freeze", (leader) => each("freeze", [leader])),
-      experiment("power", () => [...each("crash", running), ...each("restart", running)]),
+      experiment("power", () => [...each("crash", powered), ...each("restart", powered)]),
       {
         label: words.t("ui.rules"),
         what: words.t("ui.try.what.rule"),
