@@ -62,7 +62,11 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
     const isImplied = (line: Line): boolean =>
       line.kind === "gaveUp" && lines.some((one) => one.kind === "overwritten" && !isOfOtherRequest(line, [one]));
     const plotTurns = lines.filter((line) => isPlotTurn(line) && !isImplied(line));
-    const marked = [...plotTurns, ...setbacks].flatMap(({ event }) => own.find(({ at }) => at >= event.at) ?? []);
+    // The last chapter's outcome may be that a server has caught up, under the headline of an earlier turn.
+    const outcome = i === chapters.length - 1 ? lines.filter(({ kind }) => kind === "caughtUp").slice(-1) : [];
+    const marked = [...plotTurns, ...setbacks, ...outcome].flatMap(
+      ({ event }) => own.find(({ at }) => at >= event.at) ?? [],
+    );
     // While trouble recurs, the card only counts, so a later stop with the same headline says it all.
     const isRetold = ({ at }: Pick<Stop, "at">): boolean =>
       cardAt(at).tally !== undefined && marked.some((one) => one.at > at && headlineAt(one.at) === headlineAt(at));
