@@ -118,7 +118,7 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
   return own.length > 0 && !subjects(line).some((one) => own.includes(one));
 }
 
-const statusChanges = ["crashed", "restarted", "frozen", "thawed"] as const;
+const statusChanges = ["crashed", "restarted", "frozen", "thawed", "wiped"] as const;
 
 const statusChangeOf = ({ event }: Line): (typeof statusChanges)[number] | undefined =>
   statusChanges.find((kind) => kind === event.kind);
@@ -163,7 +163,7 @@ function changedBy(group: Group, past: Past, from: Micros): readonly string[] {
     const event = past.event(seq);
     if (event?.kind === kind && "server" in event) changed.add(event.server);
   }
-  const listed = group.flatMap(({ servers = [] }) => servers);
+  const listed = group.flatMap(({ servers, event }) => servers ?? ("server" in event ? [event.server] : []));
   return [...changed].filter((server) => listed.includes(server)).sort();
 }
 

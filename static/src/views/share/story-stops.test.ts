@@ -174,3 +174,19 @@ test("a caption that says there is no leader also says who stepped down, and why
   const captions = captionsOf(2, [isolate, write(1_000_000, "S3", "1"), { at: 1_400_000, do: "healAll" }], 2_000_000);
   assert.match(captions.join("\n"), /no working leader\. S3 stepped down\. S1 timed out while/);
 });
+
+test("a story of a cut-off follower ends when it has caught up", () => {
+  for (const seed of [2, 11, 13]) {
+    const cut = [
+      { at: 1_000_000, do: "partition", groups: [["S1"]] },
+      { at: 1_000_000, do: "write", key: "x", value: "1" },
+    ];
+    const captions = captionsOf(seed, [...cut, { at: 2_000_000, do: "healAll" }], 4_000_000);
+    assert.match(captions.at(-1) ?? "", /^S1 .* caught up/, captions.join("\n"));
+  }
+});
+
+test("a caption names all the disks that were wiped together", () => {
+  const wipes = ["S1", "S2"].map((server) => ({ at: 1_000_000, do: "wipe", server }));
+  assertTells(captionsOf(2, wipes, 1_100_000), [/^S3 is the leader/, /^The disks of S1 and S2 were wiped\. /]);
+});
