@@ -10,57 +10,89 @@ import (
 	"raftplayground/web/i18n"
 )
 
-// summary is what a still says about a chapter without a caption. The card is a script, so it can't be quoted.
+// summary lists what happened in a chapter, for readers without scripts. Only the player writes captions
+// (static/src/words/caption.ts), so a summary explains nothing, and leaves out no action.
 type summary struct {
-	first, last string // the sentences of the chapter's actions
-	outcome     string
-	// timedOut are the servers of the last action, if that forced them to time out. No single one of them causes what follows.
-	timedOut   []string
-	timedOutAt raft.Micros
+	actions []listedAction
+	outcome string
+}
+
+// listedAction is one action, or the same action on several servers at one moment.
+type listedAction struct {
+	do       string
+	at       raft.Micros
+	servers  []string
+	sentence string
+}
+
+// pluralKeys are the texts for an action on several servers.
+var pluralKeys = map[string]string{
+	sim.DoCrash:   "ui.chapters.crashed",
+	sim.DoRestart: "ui.chapters.restarted",
+	sim.DoFreeze:  "ui.chapters.frozen",
+	sim.DoThaw:    "ui.chapters.thawed",
+	sim.DoWipe:    "ui.chapters.wiped",
+	sim.DoTimeout: "ui.picture.timedOutTogether",
 }
 
 // sentenceCost is the cost of finding and filling in an event's sentence.
 const sentenceCost = 100
 
 func (r *recorder) summarize(e *sim.Event) {
-	s := &r.summary
-	sentence := func() string {
-		r.meter.Spend(sentenceCost)
-		text, _ := r.words.Sentence(e)
-		return text
-	}
 	switch {
 	case e.Action != nil:
-		isTimeout := e.Action.Do == sim.DoTimeout
-		if !isTimeout || e.At != s.timedOutAt {
-			s.timedOut = nil
+		r.summary.outcome = ""
+		r.listAction(e)
+	case e.Kind == sim.Wiped || e.Kind == sim.Forced:
+		// These actions first crash a running server, so their first event doesn't describe them.
+		if last := r.summary.lastAction(); last != nil && len(last.servers) == 1 {
+			last.sentence = r.sentence(e)
 		}
-		if isTimeout && !slices.Contains(s.timedOut, e.Server.String()) {
-			s.timedOut, s.timedOutAt = append(s.timedOut, e.Server.String()), e.At
-		}
-		s.outcome = ""
-		if len(s.timedOut) > 1 {
-			s.last = r.words.T("ui.picture.timedOutTogether", i18n.A("servers", s.timedOut))
-			return
-		}
-		if s.first == "" {
-			s.first = s.last
-		}
-		s.last = sentence()
 	case isOutcome(e):
-		s.outcome = sentence()
+		r.summary.outcome = r.sentence(e)
 	}
 }
 
-// caption returns the first and the last action of the chapter that has just been played, and its outcome.
+func (r *recorder) listAction(e *sim.Event) {
+	server := e.Server.String()
+	key, hasPlural := pluralKeys[e.Action.Do]
+	last := r.summary.lastAction()
+	isRepeated := last != nil && last.do == e.Action.Do && last.at == e.At
+	if hasPlural && isRepeated && !slices.Contains(last.servers, server) {
+		r.meter.Spend(sentenceCost)
+		last.servers = append(last.servers, server)
+		last.sentence = r.words.T(key, i18n.A("servers", last.servers))
+		return
+	}
+	r.summary.actions = append(r.summary.actions, listedAction{e.Action.Do, e.At, []string{server}, r.sentence(e)})
+}
+
+func (s *summary) lastAction() *listedAction {
+	if len(s.actions) == 0 {
+		return nil
+	}
+	return &s.actions[len(s.actions)-1]
+}
+
+func (r *recorder) sentence(e *sim.Event) string {
+	r.meter.Spend(sentenceCost)
+	text, _ := r.words.Sentence(e)
+	return text
+}
+
+// caption returns the actions of the chapter that has just been played, and its outcome.
 func (r *recorder) caption() (actions, outcome string) {
-	s := r.summary
+	var sentences []string
+	for _, action := range r.summary.actions {
+		sentences = append(sentences, action.sentence)
+	}
+	outcome = r.summary.outcome
 	if rivals := clusterfacts.SplitVote(r.cluster); rivals != nil {
 		var names []string
 		for _, id := range rivals {
 			names = append(names, id.String())
 		}
-		s.outcome = r.words.T("ui.picture.splitVote", i18n.A("servers", names))
+		outcome = r.words.T("ui.picture.splitVote", i18n.A("servers", names))
 	}
-	return strings.TrimSpace(s.first + " " + s.last), s.outcome
+	return strings.TrimSpace(strings.Join(sentences, " ")), outcome
 }
