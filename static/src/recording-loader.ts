@@ -1,5 +1,5 @@
-// Starts the story player. An embed downloads it once the frame is in view, and an offline figure unpacks it from its own
-// file (see internal/export/figure). If that fails, the chapters appear as stills.
+// Starts the story player. An embed downloads it, and an offline figure unpacks it from its own file (see
+// internal/export/figure). If that fails, the chapters appear as stills.
 
 import { reloadAfterUpgrade } from "./browser/upgrade";
 import { keepFrameHeight } from "./embed/frame-height";
@@ -11,26 +11,39 @@ const { player, source } = document.currentScript?.dataset ?? {};
 
 const showStills = (): void => root.removeAttribute("data-script");
 
+const inView = new Promise<void>((resolve) => {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    resolve();
+  });
+  addEventListener("DOMContentLoaded", () => observer.observe(document.body));
+});
+
+/** If the script fails to load, it is tried again once the frame is in view. */
 function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>, retries = 1): void {
-  const onerror = (): void => (retries > 0 ? run(script, recording, retries - 1) : showStills());
+  const onerror = (): unknown => (retries > 0 ? inView.then(() => run(script, recording, retries - 1)) : showStills());
   recording.catch(showStills);
   document.head.append(Object.assign(document.createElement("script"), script, { recording, onerror }));
 }
 
-function onceInView(then: () => void): void {
-  const observer = new IntersectionObserver((entries) => {
-    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-    observer.disconnect();
-    then();
+const shortestWaitMs = 1_500;
+
+/**
+ * The player writes the captions, and printing can't wait for it, so a frame that is out of view loads it too. It first leaves the
+ * network to the rest of the page, for twice as long as its own page took to load.
+ */
+function afterTheVisibleFrames(): Promise<void> {
+  return new Promise((resolve) => {
+    addEventListener("load", () => setTimeout(resolve, Math.max(shortestWaitMs, 2 * performance.now())));
   });
-  addEventListener("DOMContentLoaded", () => observer.observe(document.body));
 }
 
-function downloadInView(src: string, url: string): void {
+function download(src: string, url: string): void {
   reloadAfterUpgrade(src);
-  onceInView(() => {
+  void Promise.race([inView, afterTheVisibleFrames()]).then(() => {
     const recording = fetch(url)
-      .catch(() => fetch(url))
+      .catch(() => inView.then(() => fetch(url)))
       .then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
     run({ src }, recording);
   });
@@ -76,7 +89,7 @@ function followSlides(): void {
     asking = setInterval(() => (performance.now() < end ? document.hasFocus() || focus() : stop()), 30);
   });
   // If a deck opens at this slide, reveal.js announces it before the frame has loaded. This asks it to do so again.
-  onceInView(() => {
+  void inView.then(() => {
     if (!root.hasAttribute("data-slide")) parent.postMessage('{"method":"startEmbeddedContent"}', "*");
   });
 }
@@ -86,5 +99,5 @@ root.toggleAttribute("data-framed", parent !== window);
 keepFrameHeight();
 followTheme();
 followSlides();
-if (player && source) downloadInView(player, source);
+if (player && source) download(player, source);
 else unpack().catch(showStills);
