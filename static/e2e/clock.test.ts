@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { debugging } from "../src/browser/panels";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite();
@@ -28,6 +29,19 @@ test("paused by a key, nothing moves and the page costs nothing; step by step it
   });
   assert.equal(rested, 30, "thirty frames in a row for which nobody asked");
 
+  check("keys do nothing while something is typed");
+  const before = await v.seq();
+  await v.press("w");
+  await v.dialog.getByLabel(words("ui.write.key")).focus();
+  await v.page.keyboard.type("cthr1.");
+  await v.leave();
+  await v.press("?");
+  await v.dialog.waitFor();
+  await v.leave();
+  assert.equal(await v.seq(), before);
+  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
+
+  check("keys and buttons step and play");
   for (const step of [
     () => v.press("ArrowRight"),
     () => v.page.getByTestId("step").click(),
@@ -66,19 +80,4 @@ test("the speed is changed by keys and in the menu", async ({ still }) => {
   await shows("ui.speed.faster", "100");
   await menu.selectOption("0.001");
   await v.stream.until("the lowest speed", () => v.stream.frames.findLast((f) => f.kind === "clock" && f.speed === 0.001));
-});
-
-test("keys do nothing while something is typed", async ({ still }) => {
-  const v = await still();
-  await v.elect();
-  const before = await v.seq();
-  await v.press("w");
-  await v.dialog.getByLabel(words("ui.write.key")).focus();
-  await v.page.keyboard.type("cthr1.");
-  await v.leave();
-  await v.press("?");
-  await v.dialog.waitFor();
-  await v.leave();
-  assert.equal(await v.seq(), before);
-  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
 });

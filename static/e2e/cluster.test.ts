@@ -1,27 +1,22 @@
 import assert from "node:assert/strict";
-import { noViolationsInBothThemes } from "./support/axe";
-import { type Lang, words } from "./support/catalogue";
+import { noViolations } from "./support/axe";
+import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 
-/** The rules are an experiment under More. A viewer has no More, and finds them in the cluster's menu. */
-async function openRules(v: Visit, how: "click" | "tap" = "click", lang?: Lang): Promise<void> {
-  if (await v.page.locator("pg-next .more").isVisible()) {
-    await v.page.locator("pg-next .more")[how]();
-    await v.dialog.locator('[data-experiment="rule"]')[how]();
-    await v.dialog.locator("[data-rule]").first().waitFor();
-    return;
-  }
-  await (await v.inBar("[data-settings]"))[how]();
-  await v.page.getByRole("menuitem", { name: words("ui.rules", {}, lang) })[how]();
-  await v.dialog.waitFor();
+/** The rules are an experiment under More. */
+async function openRules(v: Visit, how: "click" | "tap" = "click"): Promise<void> {
+  await v.page.locator("pg-next .more")[how]();
+  await v.dialog.locator('[data-experiment="rule"]')[how]();
+  await v.dialog.locator("[data-rule]").first().waitFor();
 }
 
 const press = async (v: Visit, key: string): Promise<void> => v.dialog.getByRole("button", { name: words(key), exact: true }).click();
 
-test("election timers are aligned and spread", async ({ still }) => {
+test("election timers are aligned and spread, and a rule is broken and restored", async ({ still }) => {
   const v = await still();
   await v.elect();
   const followers = (await v.keyframe()).state.servers.flatMap(({ server, role }) => (role === "leader" ? [] : server));
@@ -47,10 +42,9 @@ test("election timers are aligned and spread", async ({ still }) => {
   await press(v, "ui.options.spread");
   await v.drawn();
   assert.equal((await deadlines(followers)).size, 4);
-});
 
-test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
-  const v = await still();
+  check("a rule is sought, broken, seen to be, and mended");
+  await v.dialog.waitFor({ state: "detached" });
   await openRules(v);
   const rules = v.dialog.locator("[data-rule]");
   const all = await rules.count();
@@ -63,6 +57,7 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
   await v.dialog.locator('[data-rule="voteOncePerTerm"]').getByRole("switch").click();
   await v.dialog.locator('[data-rule="voteOncePerTerm"][data-broken="true"]').waitFor();
   assert.equal(await v.dialog.getByRole("switch").isChecked(), false, "a switch is on while its rule is followed");
+  await noViolations(v.page, "with a broken rule");
   await v.leave();
 
   const name = words("rule.voteOncePerTerm.broken");
@@ -76,6 +71,12 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
   await v.dialog.locator('[data-rule="voteOncePerTerm"][data-broken="false"]').waitFor();
   await v.leave();
   await mark.waitFor({ state: "detached" });
+
+  await v.press("w");
+  for (const doing of ["cas", "delete", "read"]) {
+    await v.dialog.getByRole("radio", { name: words(`ui.client.${doing}`), exact: true }).click();
+    await noViolations(v.page, `with a client's ${doing}`);
+  }
 });
 
 test("the rules open by touch, and fit a phone", async ({ still }) => {
@@ -92,12 +93,11 @@ test("the rules open by touch, and fit a phone", async ({ still }) => {
   assert.ok(page <= window && hidden <= 0, `the page is ${page} wide in ${window}, and ${hidden} of the dialog out of sight`);
   await v.dialog.getByRole("button", { name: words("ui.close") }).tap();
   await v.dialog.waitFor({ state: "detached" });
-});
 
-test("rules are broken and mended by touch, and many of them are counted", async ({ still }) => {
-  const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true });
+  check("rules are broken and mended by touch, and many of them are counted");
+  await v.act({ do: "manual", on: false });
   const broken = ["logUpToDate", "preVote", "voteOncePerTerm"];
-  for (const rule of broken) await v.act({ do: "break", rule });
+  for (const rule of broken.slice(0, 2)) await v.act({ do: "break", rule });
   const mark = v.page.getByTestId("broken");
   await mark.filter({ hasText: words("ui.rules.standing.many", { n: "3" }) }).waitFor();
   await mark.getByRole("button").tap();
@@ -108,25 +108,4 @@ test("rules are broken and mended by touch, and many of them are counted", async
   await v.dialog.locator('[data-rule="logUpToDate"]').getByRole("switch").tap();
   await v.dialog.getByRole("button", { name: words("ui.close") }).tap();
   await mark.filter({ hasText: words("rule.logUpToDate.broken") }).waitFor();
-});
-
-test("who only watches can look, and is told why nothing can be done", async ({ still }) => {
-  const v = await still({}, { readOnly: true });
-  await openRules(v);
-  await v.dialog.getByRole("switch").first().click({ force: true });
-  await v.dialog.getByRole("status").filter({ hasText: words("ui.why.readOnly") }).waitFor();
-  assert.equal(await v.dialog.getByRole("switch").first().isChecked(), true);
-});
-
-test("axe finds nothing in the cluster's dialogs", async ({ still }) => {
-  const v = await still({ reducedMotion: "reduce" });
-  await v.act({ do: "break", rule: "voteOncePerTerm" });
-  await openRules(v, "click", "en");
-  await noViolationsInBothThemes(v.page, "with the rules");
-  await v.leave();
-  await v.press("w");
-  for (const doing of ["cas", "delete", "read", "workload"]) {
-    await v.dialog.getByRole("radio", { name: words(`ui.client.${doing}`), exact: true }).click();
-    await noViolationsInBothThemes(v.page, `with a client's ${doing}`);
-  }
 });

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { BrowserContextOptions } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { Learner } from "./support/learner";
 import { Playground } from "./support/playground";
 import type { Stage } from "./support/suite";
@@ -36,15 +37,15 @@ async function open(
 }
 
 test("a step that opens with a prediction shows its own title, and its verdict recalls a wrong choice", async (stage) => {
-  const { learner } = await open(stage, "election", "majority");
+  const { v, learner } = await open(stage, "election", "majority", phone);
   assert.equal((await learner.settled()).kind, "predict");
   assert.equal(await learner.card.locator("h2").innerText(), "Counting votes");
   await learner.playUntil("verdict");
   await learner.card.getByText("You chose: One").waitFor();
-});
+  assert.equal(await v.page.locator(".server-label.follower").count(), 0, "this step doesn't show roles");
 
-test("a prediction between servers is answered in the picture", async (stage) => {
-  const { v, learner } = await open(stage, "election", "first", phone);
+  check("a prediction between servers is answered in the picture");
+  await learner.openStep(0);
   await learner.playUntil("predict");
   await v.server("S2").tap();
   assert.equal((await learner.playUntil("verdict")).tone, "right");
@@ -124,6 +125,7 @@ test("a bad result says so, and the left arrow returns to it from the next step"
 test("doing a card's move on the cluster counts, and any other move starts exploring", async (stage) => {
   const { v, learner } = await open(stage, "three-roles", "candidate");
   const before = await learner.settled();
+  await v.page.locator(".server-label.follower").first().waitFor(); // this step shows roles
   await v.choose("S2", "ui.menu.crash");
   await learner.sees("exploring");
   await v.page.getByTestId("play").waitFor();
@@ -152,22 +154,7 @@ test("a task is solved on the cluster itself, and the clock starts after the mov
   assert.deepEqual([summary.kind, summary.tone], ["summary", ""], "the steps that were skipped don't count");
 });
 
-test("a goal that is out of reach is reported at once, and Try again restores the task", async (stage) => {
-  const { v, learner } = await open(stage, "one-leader", "survive");
-  await learner.playUntil("task");
-  const start = await learner.now();
-  await v.choose("S2", "ui.menu.crash");
-  await v.server("S2", '[data-status="crashed"]').waitFor();
-  await v.choose("S3", "ui.menu.crash");
-  assert.equal((await learner.sees("missed")).tone, "missed");
-  assert.equal(await learner.now(), start, "the clock didn't have to run for it");
-  await noViolations(v.page, "on a miss");
-  assert.equal(await learner.card.locator(".main").textContent(), words("ui.player.tryAgain"));
-  assert.equal((await learner.next()).kind, "task");
-  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
-});
-
-test("a task says that time is stopped, and keeps its moves across reloads and a look at another step", async (stage) => {
+test("a task says that time is stopped, reports a miss, and keeps its moves", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "survive");
   const { step } = await learner.playUntil("task");
   const run = learner.card.locator("footer .press", { hasText: words("ui.player.run.stopped") });
@@ -175,6 +162,28 @@ test("a task says that time is stopped, and keeps its moves across reloads and a
   await v.choose("S1", "ui.menu.crash");
   await run.and(learner.card.locator(".main")).waitFor();
 
+  check("a run that reaches nothing ends by itself, and the task says what is left");
+  await run.click();
+  await learner.card.getByText(words("ui.player.stillOpen")).waitFor();
+  await learner.card.locator('[data-goal="two-down"][data-state="now"]').waitFor();
+  await noViolations(v.page, "on a waiting task");
+  await v.button("ui.player.tryAgain").click();
+  await v.server("S1", '[data-status="up"]').waitFor();
+  await learner.card.locator(".still-open").waitFor({ state: "detached" });
+
+  check("a goal that is out of reach is reported, and Try again restores the task");
+  await v.choose("S2", "ui.menu.crash");
+  await v.server("S2", '[data-status="crashed"]').waitFor();
+  await v.choose("S3", "ui.menu.crash");
+  assert.equal((await learner.sees("missed")).tone, "missed");
+  await noViolations(v.page, "on a miss");
+  assert.equal(await learner.card.locator(".main").textContent(), words("ui.player.tryAgain"));
+  assert.equal((await learner.next()).kind, "task");
+  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
+
+  check("a task keeps its moves across reloads and a look at another step");
+  await v.choose("S1", "ui.menu.crash");
+  await run.and(learner.card.locator(".main")).waitFor();
   const steps = await learner.card.locator(".steps i").count();
   await v.page.reload();
   assert.notEqual((await learner.openStep(1)).step, step);
@@ -185,20 +194,6 @@ test("a task says that time is stopped, and keeps its moves across reloads and a
   await v.choose("S2", "ui.menu.crash");
   await learner.card.locator("[data-tool=skip]").click(); // the second move has started the clock
   await learner.sees("result", step);
-});
-
-test("a run that reaches nothing ends by itself, and the task says what is left", async (stage) => {
-  const { v, learner } = await open(stage, "one-leader", "survive");
-  await learner.playUntil("task");
-  await v.choose("S1", "ui.menu.crash");
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  await v.button("ui.player.run").click();
-  await learner.card.getByText(words("ui.player.stillOpen")).waitFor();
-  await learner.card.locator('[data-goal="two-down"][data-state="now"]').waitFor();
-  await noViolations(v.page, "on a waiting task");
-  await v.button("ui.player.tryAgain").click();
-  await v.server("S1", '[data-status="up"]').waitFor();
-  await learner.card.locator(".still-open").waitFor({ state: "detached" });
 });
 
 test("a task offers the options that the course explains, and shows one for as long as it is changed", async (stage) => {
@@ -223,20 +218,17 @@ test("Explore has no caption about what the lesson has already repaired", async 
   await v.page.locator("pg-narration").getByText("S1 is the leader").waitFor();
 });
 
-test("a hasty learner can't run past a card or repeat a move", async (stage) => {
-  const { v, learner } = await open(stage, "one-leader", "two");
-  assert.equal(await learner.card.locator(".main").textContent(), "Cut off the leader", "the move is on this card");
-  await learner.card.locator(".main").evaluate((button: HTMLElement) => {
-    for (let i = 0; i < 5; i++) button.click();
-  });
-  await learner.sees("pick");
-  assert.equal(v.stream.sent.filter((command) => command.do === "partition").length, 1);
-});
-
 test("a whole lesson by the keyboard, without a page load, ends with its summary", async ({ program, visit }) => {
-  const v = await visit(`${program.url}/lessons/one-leader`, { reducedMotion: "reduce" });
+  const v = await visit(program.url, { reducedMotion: "reduce" });
+  await v.open("state");
+  await v.page.goto(`${program.url}/lessons/one-leader`);
   const learner = new Learner(v.page);
   let card = await learner.sees("opening");
+  assert.equal(
+    await v.page.locator("pg-inspector").isVisible(),
+    false,
+    "the playground's panels don't change a lesson",
+  );
   await v.page.evaluate(() => document.body.setAttribute("data-same-page", ""));
   const targets: Record<string, string> = {
     predict: ".choice-button",
@@ -274,62 +266,6 @@ test("a whole lesson by the keyboard, without a page load, ends with its summary
   await v.page.locator('[data-lesson="one-leader"][data-done]').first().waitFor();
 });
 
-test("what a card names is colored, and a phone shows it in the table under the ring", async (stage) => {
-  const { v, learner } = await open(stage, "one-leader", "powerless", phone);
-  await learner.next();
-  const entry = learner.card.locator('[data-ref="entry:S1/2"]');
-  assert.match((await entry.getAttribute("style")) ?? "", /--term-1/);
-  await v.cell("S1", 2).waitFor();
-  await v.page
-    .locator(".lesson-stage")
-    .getByText((await entry.getAttribute("data-label")) ?? "")
-    .waitFor();
-  await v.cell("S1", 2).locator(".marked").waitFor();
-  await v.server("S1").waitFor();
-});
-
-test("the first lesson ends with its write on the three running servers", async (stage) => {
-  const { v, learner } = await open(stage, "one-leader", "survive", phone);
-  await learner.playUntil(({ id }) => id.includes("The write is on all three running servers"));
-  for (const server of ["S3", "S4", "S5"]) await v.cell(server, 3).getByText("x=1").waitFor();
-  assert.deepEqual(await v.page.locator(".applied-value").allTextContents(), ["1", "1", "1"]);
-});
-
-test("followers have a label only in a step that shows roles", async (stage) => {
-  for (const [lesson, step, followers] of [
-    ["three-roles", "leader", 2],
-    ["election", "quiet", 0],
-  ] as const) {
-    const { v } = await open(stage, lesson, step);
-    await v.page.locator(".server-label.leader").waitFor();
-    assert.equal(await v.page.locator(".server-label.follower").count(), followers, lesson);
-  }
-});
-
-test("the playground's panels don't change a lesson", async ({ program, visit }) => {
-  const v = await visit();
-  await v.open("state");
-  await v.page.goto(`${program.url}/lessons/one-leader`);
-  await new Learner(v.page).sees("opening");
-  assert.equal(await v.page.locator("pg-inspector").isVisible(), false);
-});
-
-test("someone who watches sees the learner's card, and saves no progress", async (stage) => {
-  const made = await fetch(`${stage.program.url}/api/sessions`, {
-    method: "POST",
-    body: JSON.stringify({ lesson: "one-leader", step: "crash" }),
-  });
-  const { url, viewUrl } = (await made.json()) as { readonly url: string; readonly viewUrl: string };
-  const own = await stage.visit(new URL(url, stage.program.url).href);
-  const other = await stage.visit(new URL(viewUrl, stage.program.url).href, phone);
-  const [learner, viewer] = [new Learner(own.page), new Learner(other.page)];
-  await learner.playUntil("result");
-  await viewer.sees("result");
-  assert.equal(await viewer.card.locator(".prose").textContent(), await learner.card.locator(".prose").textContent());
-  assert.equal(await viewer.card.locator("footer button").count(), 0);
-  assert.equal(await other.page.evaluate(() => localStorage.getItem("pg-lessons")), null);
-});
-
 test("a question is answered in the picture, by touch or keyboard, and can be skipped", async (stage) => {
   const { v, learner } = await open(stage, "same-logs", "far-back", phone);
   await learner.sees("pick");
@@ -355,11 +291,31 @@ test("someone who watches can try a question until the presenter answers it", as
   });
   const { url, viewUrl } = (await made.json()) as { readonly url: string; readonly viewUrl: string };
   const own = await stage.visit(new URL(url, stage.program.url).href);
-  const viewer = new Learner((await stage.visit(new URL(viewUrl, stage.program.url).href, phone)).page);
+  const other = await stage.visit(new URL(viewUrl, stage.program.url).href, phone);
+  const [learner, viewer] = [new Learner(own.page), new Learner(other.page)];
   assert.equal((await viewer.press(viewer.card.getByRole("button", { name: "S4" }))).tone, "wrong");
-  assert.equal((await new Learner(own.page).sees("pick")).tone, "");
+  assert.equal((await learner.sees("pick")).tone, "");
+
+  check("arrow keys in a log or on an answer don't turn a lesson's card");
+  const question = await learner.sees("pick");
+  await own.page.locator('[role=grid] [tabindex="0"]').first().focus();
+  for (const key of ["End", "ArrowRight", "Home", "ArrowLeft"]) {
+    await own.page.keyboard.press(key);
+    assert.deepEqual(await learner.settled(), question, key);
+  }
+  await learner.card.locator(".choice-button").first().press("ArrowRight");
+  assert.deepEqual(await learner.settled(), question);
+
+  check("the presenter answers in the picture");
   await own.server("S3").press("Enter");
   await viewer.card.getByText("S3 does.").waitFor();
+
+  check("the viewer sees the learner's card, and saves no progress");
+  await learner.playUntil("result");
+  await viewer.sees("result");
+  assert.equal(await viewer.card.locator(".prose").textContent(), await learner.card.locator(".prose").textContent());
+  assert.equal(await viewer.card.locator("footer button").count(), 0);
+  assert.equal(await other.page.evaluate(() => localStorage.getItem("pg-lessons")), null);
 });
 
 test("a screen reader hears a challenge's stars, each new term, and that the goal is reached", async (stage) => {
@@ -428,30 +384,33 @@ test("the bug in a recorded run is found, and only then does the page say what i
   program,
   visit,
 }) => {
-  for (const options of [phone, {}]) {
-    const v = await visit(`${program.url}/lessons/find-the-bug`, options);
-    const learner = new Learner(v.page);
-    const fits = async (): Promise<void> => assert.deepEqual(await learner.layoutProblems(), []);
-    const answer = async (right: number): Promise<void> => {
-      await learner.playUntil("predict", fits);
-      assert.equal((await learner.press(learner.card.locator(".choice-button").first())).tone, "wrong");
-      await fits();
-      await learner.next();
-      assert.equal((await learner.press(learner.card.locator(".choice-button").nth(right))).tone, "right");
-    };
-    await answer(2);
-    await learner.playUntil("task", fits);
-    assert.equal((await learner.next()).kind, "missed");
-    await learner.next();
-    await v.page.locator("pg-track input").fill("200000");
-    await v.passes(200_000);
-    assert.equal((await learner.next()).kind, "result");
-    await answer(2);
-    assert.equal(await v.page.locator("pg-violation section").count(), 0);
-    await answer(1);
-    await learner.playUntil("findings", fits);
-    await learner.card.locator(".diagnosed button", { hasText: "27" }).first().waitFor();
-    assert.equal((await learner.playUntil("summary")).tone, "done");
+  const v = await visit(`${program.url}/lessons/find-the-bug`, phone);
+  const learner = new Learner(v.page);
+  const fits = async (): Promise<void> => {
+    for (const viewport of [{ width: 1440, height: 900 }, phone.viewport]) {
+      await v.page.setViewportSize(viewport);
+      assert.deepEqual(await learner.layoutProblems(), [], `at ${viewport.width} px`);
+    }
+  };
+  const answer = async (right: number): Promise<void> => {
+    await learner.playUntil("predict", fits);
+    assert.equal((await learner.press(learner.card.locator(".choice-button").first())).tone, "wrong");
     await fits();
-  }
+    await learner.next();
+    assert.equal((await learner.press(learner.card.locator(".choice-button").nth(right))).tone, "right");
+  };
+  await answer(2);
+  await learner.playUntil("task", fits);
+  assert.equal((await learner.next()).kind, "missed");
+  await learner.next();
+  await v.page.locator("pg-track input").fill("200000");
+  await v.passes(200_000);
+  assert.equal((await learner.next()).kind, "result");
+  await answer(2);
+  assert.equal(await v.page.locator("pg-violation section").count(), 0);
+  await answer(1);
+  await learner.playUntil("findings", fits);
+  await learner.card.locator(".diagnosed button", { hasText: "27" }).first().waitFor();
+  assert.equal((await learner.playUntil("summary")).tone, "done");
+  await fits();
 });

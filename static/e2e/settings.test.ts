@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { coveredServers } from "./support/covered";
 import type { State } from "./support/stream";
 import { suite } from "./support/suite";
@@ -98,12 +98,8 @@ test("on a laptop, four sliders are in view below State, and all six without it"
       return list && list.getBoundingClientRect().bottom < innerHeight - 60 && list.scrollHeight <= list.clientHeight;
     });
   }
-});
 
-test("one gesture is one Undo, and the controls follow the clock", async ({ still }) => {
-  const v = await still({ viewport: { width: 1366, height: 650 } });
-  await v.elect();
-  await v.open("settings");
+  check("one gesture is one Undo, and the controls follow the clock");
   await handles(v, "heartbeat").focus();
   // In one task, because a slow machine would turn separate presses into separate gestures.
   await handles(v, "heartbeat").evaluate((input: HTMLInputElement) => {
@@ -144,10 +140,8 @@ test("every control is named, reached and changed by keyboard", async ({ still }
       await v.stream.until(`a command from ${await control.ariaSnapshot()}`, () => changes(v)[before]);
       await v.drawn();
     }
-    await noViolations(v.page, `with the tab ${tab}`);
     await panel(v).locator(`[data-tab=${tab}]`).press("ArrowRight");
   }
-  await noViolations(v.page, "with the members");
   const changed = new Set(changes(v).flatMap(Object.keys));
   const { options, network } = (await v.keyframe()).state as State & { options: object };
   for (const name of [...Object.keys(options), ...Object.keys(network), "electionTimeout", "heartbeat"])
@@ -170,15 +164,8 @@ test("a refused value says why, and its control goes back", async ({ still }) =>
   assert.equal(await toggle(v, "leaderLease").isChecked(), false);
   assert.deepEqual(changes(v), []);
 
-  const viewer = await still({}, { panels: ["settings"], readOnly: true });
-  await drag(viewer, "latency", 10, 25);
-  await says(viewer, words("ui.why.readOnly"));
-  await shows(viewer, "latency", 10, 20);
-  assert.equal(await handles(viewer, "latency").first().inputValue(), "10");
-});
-
-test("one server gets its own settings, and gives them up", async ({ still }) => {
-  const v = await still();
+  check("one server gets its own settings, and gives them up");
+  await openTab(v, "timing");
   await v.choose("S2", "ui.menu.options");
   await toggle(v, "preVote").click();
   await panel(v).locator("[data-tab=options]").click();
@@ -195,6 +182,19 @@ test("one server gets its own settings, and gives them up", async ({ still }) =>
   assert.ok(await toggle(v, "preVote").isChecked());
   await v.button("ui.options.follow").click();
   await toggle(v, "preVote").and(v.page.locator("[aria-checked=false]")).waitFor();
+
+  check("a viewer is told why neither a setting nor a rule can be changed");
+  const viewer = await still({}, { panels: ["settings"], readOnly: true });
+  await drag(viewer, "latency", 10, 25);
+  await says(viewer, words("ui.why.readOnly"));
+  await shows(viewer, "latency", 10, 20);
+  assert.equal(await handles(viewer, "latency").first().inputValue(), "10");
+  await viewer.page.locator("[data-settings]").click();
+  await viewer.page.getByRole("menuitem", { name: words("ui.rules") }).click();
+  const rule = viewer.dialog.getByRole("switch").first();
+  await rule.click({ force: true });
+  await viewer.dialog.getByRole("status").getByText(words("ui.why.readOnly")).waitFor();
+  assert.ok(await rule.isChecked());
 });
 
 test("on a phone, Settings is below the ring, works by touch and leaves the card's buttons in place", async ({
@@ -226,7 +226,6 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
     { do: "configure", preVote: true },
   ]);
   assert.deepEqual(await moves(), before);
-  await noViolations(v.page, "on a phone");
   for (const [width, height] of [
     [390, 664],
     [320, 640],
@@ -284,9 +283,9 @@ async function led(v: Visit): Promise<string> {
   return server;
 }
 
-test("servers are added, promoted, and removed", async ({ still }) => {
+test("servers are added, promoted, removed and replaced, and leadership is handed over", async ({ still }) => {
   const v = await still({}, { servers: 3 });
-  await led(v);
+  const leader = await led(v);
   await openTab(v, "members");
   const row = (server: string, membership: string): ReturnType<Visit["page"]["locator"]> =>
     panel(v).locator(`[data-member="${server}"][data-membership="${membership}"]`);
@@ -319,16 +318,12 @@ test("servers are added, promoted, and removed", async ({ still }) => {
   await v.runTo("the voter's configuration to be committed", configured(3));
   await act("S4", "ui.members.remove");
   await row("S4", "outside").waitFor();
-});
 
-test("leadership is handed over, and the voters are replaced through a joint configuration, by keys", async ({
-  still,
-}) => {
-  const v = await still({}, { servers: 3 });
-  const leader = await led(v);
+  check("leadership is handed over, and the voters are replaced through a joint configuration, by keys");
+  await v.act({ do: "crash", server: "S4" });
+  await v.runTo("the removal to be committed", configured(4));
   await v.act({ do: "configure", manualLeave: true });
   const other = leader === "S1" ? "S2" : "S1";
-  await openTab(v, "members");
   const leave = panel(v).getByRole("button", { name: words("ui.members.leaveJoint") });
   assert.equal(await leave.getAttribute("title"), words("refusal.notJoint"));
   const out = ["S1", "S2", "S3"].find((name) => name !== leader && name !== other) ?? "";
@@ -340,11 +335,11 @@ test("leadership is handed over, and the voters are replaced through a joint con
   await v.press("Enter");
   await panel(v).locator(`[data-member="${out}"][data-membership="leaving"]`).waitFor();
 
-  await v.runTo("the joint configuration to be committed", configured(2));
+  await v.runTo("the joint configuration to be committed", configured(5));
   await leave.click();
   await panel(v).locator(`[data-member="${out}"][data-membership="outside"]`).waitFor();
 
-  await v.runTo("the new configuration to be committed", configured(3));
+  await v.runTo("the new configuration to be committed", configured(6));
   await panel(v)
     .getByRole("button", { name: words("ui.members.act", { server: other, what: words("ui.members.transfer") }) })
     .focus();

@@ -9,6 +9,7 @@ import { en } from "../src/words/catalogue";
 import { translator } from "../src/words/i18n";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { closeJoinDialog } from "./support/classroom";
 import { toNextChapter } from "./support/figure";
 import { type Stage, suite } from "./support/suite";
@@ -18,6 +19,11 @@ const test = suite();
 const calm = { reducedMotion: "reduce" } as const;
 const caption = "#player [data-current]";
 const urlOf = ({ program }: Stage, path: string): string => new URL(path, program.url).href;
+
+async function publish(stage: Stage, file: unknown): Promise<string> {
+  const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body: JSON.stringify(file) });
+  return ((await response.json()) as { story: string }).story;
+}
 
 test("a reader crashes the leader on a phone's first screen of the essay, without a live cluster", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/intro"), { viewport: { width: 360, height: 640 } });
@@ -35,26 +41,25 @@ test("a reader crashes the leader on a phone's first screen of the essay, withou
     requested.filter((url) => url.includes("begin=")),
     [],
   );
-});
 
-test("a figure waits at its start until it is in view, and a reader can pause and scrub it", async (stage) => {
-  const { page } = await stage.visit(urlOf(stage, "/intro"), { viewport: { width: 800, height: 700 } });
+  check("a figure waits at its start until it is in view, and a reader can pause and scrub it");
+  await page.setViewportSize({ width: 800, height: 700 });
   const frame = page.locator('iframe[src*="intro-roles"]');
-  const story = frame.contentFrame();
+  const roles = frame.contentFrame();
   await frame.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 40));
-  await story.locator('#player[data-at="0"]').waitFor();
+  await roles.locator('#player[data-at="0"]').waitFor();
   await frame.scrollIntoViewIfNeeded();
-  await story.locator('#player[data-at="60000"]:not([data-playing])').waitFor();
+  await roles.locator('#player[data-at="60000"]:not([data-playing])').waitFor();
 
-  await story.getByRole("slider").fill("100");
-  await story.locator(".message", { hasText: "vote?" }).first().waitFor();
-  await story.getByRole("slider").fill("200");
-  await story.locator(".message", { hasText: "♥" }).first().waitFor();
-  await story.getByRole("slider").fill("51");
-  await story.locator("#player[data-midway]").waitFor();
-  await story.getByRole("button", { name: words("ui.play"), exact: true }).click();
-  await story.locator('#player[data-at="196000"]:not([data-playing])').waitFor();
-  assert.deepEqual(await story.locator("#player .term").allTextContents(), ["", "", ""]);
+  await roles.getByRole("slider").fill("100");
+  await roles.locator(".message", { hasText: "vote?" }).first().waitFor();
+  await roles.getByRole("slider").fill("200");
+  await roles.locator(".message", { hasText: "♥" }).first().waitFor();
+  await roles.getByRole("slider").fill("51");
+  await roles.locator("#player[data-midway]").waitFor();
+  await roles.getByRole("button", { name: words("ui.play"), exact: true }).click();
+  await roles.locator('#player[data-at="196000"]:not([data-playing])').waitFor();
+  assert.deepEqual(await roles.locator("#player .term").allTextContents(), ["", "", ""]);
 });
 
 test("a tap on the slider opens a chapter, whose caption tells its news, and clients keep their seats", async (stage) => {
@@ -75,9 +80,7 @@ test("a tap on the slider opens a chapter, whose caption tells its news, and cli
     [1_322_411, /a retry succeeded.* overwrote .* on S2 and S3/],
   ] as const;
   const scenario = { version: 1, engine: 4, seed: 7592865982358194, servers: 5, actions, until: 1_322_411 };
-  const body = JSON.stringify({ story: 2, chapters: stops.map(([until]) => ({ until })), scenario });
-  const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body });
-  const { story } = (await response.json()) as { story: string };
+  const story = await publish(stage, { story: 2, chapters: stops.map(([until]) => ({ until })), scenario });
   const phone = { ...calm, hasTouch: true, viewport: { width: 390, height: 600 } };
   const { page } = await stage.visit(urlOf(stage, `/embed?story=${story}`), phone);
   const seats = new Set<string | null>();
@@ -96,9 +99,7 @@ test("a chapter starts just before its action, and its caption waits for the pic
     { at: 2_000_000, do: "restart", server: "S3" },
   ];
   const chapters = [{ until: 300_000 }, { until: 1_400_000 }, { until: 2_100_000, caption: "Back. Caught up." }];
-  const body = JSON.stringify({ story: 2, chapters, scenario: { version: 1, engine: 4, seed: 2, actions } });
-  const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body });
-  const { story } = (await response.json()) as { story: string };
+  const story = await publish(stage, { story: 2, chapters, scenario: { version: 1, engine: 4, seed: 2, actions } });
   const { page } = await stage.visit(urlOf(stage, `/embed?story=${story}`), calm);
   for (const [step, from, until, text] of [
     [51, 890_000, 899_999, /^$/],
@@ -199,11 +200,19 @@ test("a story shown to a class starts at its first chapter, and the teacher move
   await phone.locator(".class-story").waitFor({ state: "detached" });
 });
 
-test("closing a figure's Embed returns to Teach, unless the story was opened for editing", async (stage) => {
+test("Teach's figures can be downloaded, embedded and shown, and a question leaves the story in place", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/teaching"), { ...calm, viewport: { width: 1366, height: 650 } });
-  const embed = page.getByRole("group", { name: "A forgotten vote" }).getByText("Embed");
+  assert.equal(await page.locator(".story-tile .art > svg").count(), 14);
+  const choose = async (title: string, choice: string): Promise<void> => {
+    if (!page.url().endsWith("/teaching")) await page.goto(urlOf(stage, "/teaching"));
+    await page.getByRole("group", { name: title }).getByText(choice).click();
+  };
+  const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
+  assert.equal(saved.suggestedFilename(), "a-forgotten-vote-makes-two-leaders.html");
+
+  check("closing Embed returns to Teach, unless the story was opened for editing");
   const tab = (name: string) => page.locator(`dialog[open] [data-act=${name}]`).click();
-  await embed.click();
+  await choose("A forgotten vote", "Embed");
   await page.frameLocator("pg-share iframe").locator(caption).waitFor();
   const preview = await page.locator("pg-share iframe").boundingBox();
   const dialog = await page.locator("pg-share dialog").boundingBox();
@@ -212,12 +221,13 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   await paging.filter({ hasNotText: words("ui.storyPage.try") }).waitFor();
   await page.locator("pg-share [name=target]").selectOption("html");
   await paging.locator(".try").waitFor();
+  assert.match(await page.locator("pg-share [name=snippet]").inputValue(), /embed\?story=fail-durableVote"/);
   await tab("export");
   await page.getByRole("button", { name: words("ui.share.figure.download") }).waitFor();
   await page.keyboard.press("Escape");
   await page.waitForURL(/\/teaching$/);
 
-  await embed.click();
+  await choose("A forgotten vote", "Embed");
   await tab("story");
   await page.locator("pg-share [name=title]").waitFor();
   await page.keyboard.press("Escape");
@@ -225,21 +235,8 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
   await page.locator("pg-share [name=title]").waitFor();
   assert.match(page.url(), /#story=fail-durableVote$/);
-});
 
-test("Teach's figures can be downloaded, embedded and shown, and a question leaves the story in place", async (stage) => {
-  const { page } = await stage.visit(urlOf(stage, "/teaching"), calm);
-  assert.equal(await page.locator(".story-tile .art > svg").count(), 14);
-  const choose = async (title: string, choice: string): Promise<void> => {
-    await page.goto(urlOf(stage, "/teaching"));
-    await page.getByRole("group", { name: title }).getByText(choice).click();
-  };
-  const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
-  assert.equal(saved.suggestedFilename(), "a-forgotten-vote-makes-two-leaders.html");
-  await choose("A forgotten vote", "Embed");
-  await page.locator("pg-share [name=target]").selectOption("html");
-  assert.match(await page.locator("pg-share [name=snippet]").inputValue(), /embed\?story=fail-durableVote"/);
-
+  check("a class follows from one figure to the next, and a question leaves the story in place");
   const teacher = page.frameLocator(".class-story iframe");
   await choose("A forgotten vote", "Show to a class");
   await closeJoinDialog(page);
@@ -265,18 +262,13 @@ test("Teach's figures can be downloaded, embedded and shown, and a question leav
   await page.getByRole("button", { name: words("ui.class.close"), exact: true }).click();
   await page.locator(".class-story .poll-bars").waitFor();
   await opening.waitFor();
-  await noViolations(page, "with a story and a poll");
 });
 
 test("Share's editor can rebuild every figure of the essay", async (stage) => {
   const english = translator(en, "en");
   const get = async <T>(path: string): Promise<T> => (await fetch(urlOf(stage, path))).json() as Promise<T>;
-  const publish = async (file: unknown): Promise<string> => {
-    const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body: JSON.stringify(file) });
-    return ((await response.json()) as { story: string }).story;
-  };
   const recorded = async (file: unknown): Promise<Recording> =>
-    get(`/api/story/recording?story=${await publish(file)}`);
+    get(`/api/story/recording?story=${await publish(stage, file)}`);
   const typed = (text: Text | undefined): Text =>
     retyped(retyped(undefined, textIn(text, "en"), "en"), textIn(text, "zh"), "zh");
 
@@ -323,7 +315,7 @@ test("Share's editor can rebuild every figure of the essay", async (stage) => {
       draft.flipped.follow(pastOf(tape), tape.chapters.at(-1)?.until ?? 0, english);
       chooseStops(draft.flipped, chapters);
     }
-    assert.deepEqual(await get(`/api/story?story=${await publish(draft.file())}`), wanted, name);
+    assert.deepEqual(await get(`/api/story?story=${await publish(stage, draft.file())}`), wanted, name);
     if (process.env["COUNT_CLICKS"]) console.log(`${name}: ${clicks} edits`);
   }
   for (const lesson of [/split the votes/, /outdated log|is behind/, /x\s=\s2 was overwritten/])

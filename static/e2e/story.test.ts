@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Frame, Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { toNextChapter } from "./support/figure";
 import { illegibleText } from "./support/legible";
 import { type Stage, suite } from "./support/suite";
@@ -133,7 +134,7 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
 
 test("an edited figure is offered on the original's page, and its file opens for editing", async (stage) => {
   const original = `${stage.program.url}/story?story=fail-durableVote`;
-  const { page } = await stage.visit(original, calm);
+  const { page, watch } = await stage.visit(original, calm);
   const edit = page.getByRole("button", { name: words("ui.storyPage.edit"), exact: true });
   await edit.click();
   await page.locator("pg-share [data-copy=story]:enabled").waitFor();
@@ -154,13 +155,12 @@ test("an edited figure is offered on the original's page, and its file opens for
   await field.setInputFiles(await file.path());
   await edit.click();
   assert.equal(await page.locator("pg-share [name=title]").inputValue(), title);
-});
 
-test("a story file opens, and a faulty one says what to fix", async ({ visit, program }) => {
-  const { page, watch } = await visit(new URL("/story", program.url).href);
+  check("a story file opens, and a faulty one says what to fix");
+  await page.goto(`${stage.program.url}/story`);
   const choose = (until: number) => {
     const buffer = Buffer.from(JSON.stringify({ story: 1, chapters: [{ until }], scenario: { version: 1, seed: 7 } }));
-    return page.locator("#story-file").setInputFiles({ name: "story.json", mimeType: "application/json", buffer });
+    return field.setInputFiles({ name: "story.json", mimeType: "application/json", buffer });
   };
   watch.expect(/422/);
   await choose(0);

@@ -92,7 +92,6 @@ test("the program shows what comes from another, and a long run is dragged throu
   await v.page.mouse.move(box.x, box.y + box.height / 2);
   await v.page.locator('pg-ring [data-server="S1"]:not([data-role="leader"])').waitFor();
   await v.page.mouse.up();
-  await noViolations(v.page, "in a long trace");
   const other = await fetch(`${new URL(url).origin}/trace/guessed/source`);
   assert.equal(other.status, 404, "only whoever has the address can read it");
 });

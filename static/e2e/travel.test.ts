@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -32,31 +33,8 @@ test("back by a key and by the button, instant by instant; what came after is st
   await v.frame();
   assert.equal(await v.now(), now);
   await v.server(server, '[data-role="leader"]').waitFor();
-});
 
-test("what is done in the past makes a branch, and each branch is a way to it", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
-  await v.openTravel();
-  const { server } = await v.elect();
-  assert.equal(await branches(v).count(), 0);
-  await v.press("ArrowLeft", "ArrowLeft");
-  await v.server(server, '[data-role="candidate"]').waitFor();
-  await v.select(server);
-  await v.press("k");
-  await v.server(server, '[data-status="crashed"]').waitFor();
-  await branches(v).nth(1).waitFor();
-  assert.deepEqual(await branches(v).evaluateAll((all) => all.map((one) => one.getAttribute("aria-current"))), [null, "true"]);
-
-  const known = v.stream.frames.length;
-  await branches(v).first().click();
-  await moved(v, known);
-  await v.server(server, '[data-status="up"]').waitFor();
-  await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
-});
-
-test("play, while looking back, goes on from there", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
-  const { server } = await v.elect();
+  check("play, while looking back, goes on from there");
   await playhead(v).focus();
   await v.press("Home");
   await v.page.getByTestId("looking").waitFor();
@@ -69,10 +47,12 @@ test("play, while looking back, goes on from there", async ({ still }) => {
 test("jumps lead to elections, commits and faults, by buttons and by keys, and say when there is none", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
   await v.openTravel();
-  const first = await v.elect();
+  const { server } = await v.elect();
+  const before = await v.keyframe();
+  await v.act({ do: "cut", from: "S1", to: "S2", both: true });
   await v.act({ do: "write", key: "x", value: "1" });
   await v.runTo("a commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex >= 2));
-  await v.act({ do: "crash", server: first.server });
+  await v.act({ do: "crash", server });
   const crashed = (await v.keyframe()).state.now;
   await v.runTo("another candidate", ({ servers }) => servers.some(({ role }) => role === "candidate"));
   const campaign = (await v.keyframe()).state.now;
@@ -101,31 +81,17 @@ test("jumps lead to elections, commits and faults, by buttons and by keys, and s
   await v.press("[");
   await v.page.getByTestId("notice").filter({ hasText: words("ui.why.noneBefore", { what: words("ui.jump.violation") }) }).waitFor();
   assert.equal(await v.now(), commit);
-});
 
-test("commands are undone one after the other, by key and by button, until nothing is left", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
-  await v.openTravel();
-  const { server } = await v.elect();
-  const before = await v.keyframe();
-  await v.act({ do: "cut", from: "S1", to: "S2", both: true });
-  await v.act({ do: "write", key: "x", value: "1" });
-  await v.runTo("the write at the leader", ({ servers }) => servers.some(({ log }) => log.some(({ data }) => data?.value === "1")));
-  await v.act({ do: "crash", server });
+  check("commands are undone one after the other, by key and by button, until nothing is left");
+  await to(() => v.act({ do: "seek", at: campaign }));
   await v.server(server, '[data-status="crashed"]').waitFor();
 
-  let known = v.stream.frames.length;
-  await v.press("Control+z");
-  await moved(v, known);
+  await to(() => v.press("Control+z"));
   await v.server(server, '[data-status="up"]').waitFor();
   await v.link("S1", "S2", '[data-cut="both"]').waitFor();
-  known = v.stream.frames.length;
-  await v.button("ui.undo.write").click();
-  await moved(v, known);
+  await to(() => v.button("ui.undo.write").click());
   assert.equal((await v.keyframe()).state.operations.length, 0);
-  known = v.stream.frames.length;
-  await v.press("Meta+z");
-  await moved(v, known);
+  await to(() => v.press("Meta+z"));
   const after = await v.keyframe();
   assert.deepEqual([after.state.now, after.state.hash], [before.state.now, before.state.hash]);
   await v.press("Control+z");
@@ -142,6 +108,7 @@ test("a branch starts where the page looks, is named by what is done first, and 
   const v = await still({}, { panels: ["timeline"] });
   await v.openTravel();
   const { server, now } = await v.elect();
+  assert.equal(await branches(v).count(), 0, "a run without branches lists none");
   await playhead(v).focus();
   await v.press("ArrowLeft", "ArrowLeft");
   await v.frame();
@@ -167,6 +134,17 @@ test("a branch starts where the page looks, is named by what is done first, and 
   await v.frame();
   assert.ok((await v.now()) < now && (await v.now()) > there - 1, "the instants before are known");
   assert.deepEqual(asked.filter((url) => !url.endsWith("/scenario")), [], "only the list of actions had to be fetched");
+
+  check("what is done in the past makes a branch");
+  await v.press("End");
+  await playhead(v).blur();
+  await v.press("ArrowLeft", "ArrowLeft");
+  await v.server(server, '[data-role="candidate"][data-selected]').waitFor();
+  await v.press("k");
+  await v.server(server, '[data-status="crashed"]').waitFor();
+  await branches(v).nth(2).waitFor();
+  assert.equal(await branches(v).and(v.page.locator('[aria-current="true"]')).count(), 1);
+  assert.equal(await branches(v).first().getAttribute("aria-current"), null);
 });
 
 test("the time bar undoes an action by name, and leads back to the original run", async ({ still }) => {

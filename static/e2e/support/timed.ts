@@ -3,6 +3,7 @@
 
 import { appendFile } from "node:fs/promises";
 import { test as nodeTest, type TestContext, type TestOptions } from "node:test";
+import { namingChecks } from "./check";
 
 type Body = (t: TestContext) => Promise<void>;
 
@@ -13,7 +14,7 @@ export function test(name: string, ...rest: [Body] | [TestOptions, Body]): void 
   const file = times && /e2e\/[\w-]+\.test\.ts/.exec(new Error().stack ?? "")?.[0];
   void nodeTest(name, options, async (t) => {
     const start = performance.now();
-    await body(t);
+    await namingChecks(() => body(t));
     if (times) await appendFile(times, `${file} ${(performance.now() - start) / 1000}\n`);
   });
 }
