@@ -39,8 +39,8 @@ fmt: node-modules ## format Go and TypeScript
 
 lint: check-format check-tidy vet check-cross staticcheck check-types ## formatting, vet, staticcheck, Biome and TypeScript type checks
 
-check: node-modules check-stages ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
-test: test-stages ## the short Go and TypeScript tests, gofmt, Biome, type checks, and the browser smoke tests
+check: node-modules check-stages ## before a commit: the short tests without a browser, linters, type checks, and the check of generated files
+test: test-stages ## the short Go and TypeScript tests, and the browser smoke tests
 test-all: test-all-stages ## everything that CI runs, including the long tests, the race detector, all browser tests and the release
 
 test-go: ## Go tests; those that start goroutines run under the race detector (PKG=./raft/...)

@@ -28,7 +28,7 @@ jobs:
         include:
           - { name: make test, targets: test GO_TESTS=test-go-sequential, tools: chromium }
           - { name: Race detector and integration, targets: test-go-rest, tools: integration }
-          - { name: Go linters, targets: check-tidy check-cross vet staticcheck, tools: "" }
+          - { name: Linters, targets: lint check-generated, tools: "" }
           - { name: "etcd, NATS and release", targets: test-etcd test-nats test-release, tools: all }
           - { name: Browser 1, targets: test-browser-rest SHARD=1/2, tools: all }
           - { name: Browser 2, targets: test-browser-rest SHARD=2/2, tools: all }

@@ -16,15 +16,15 @@ test-all test-rest: export GOFLAGS := $(GOFLAGS) -trimpath -gcflags=all=-dwarf=f
 
 .PHONY: check-stages
 check-stages:
+	@$(MAKE) --no-print-directory check-generated
 	@$(side-by-side) test-quick check-format vet check-types test-unit SHORT=1
 
 .PHONY: test-stages
 test-stages:
 	@scripts/need-tools.sh chromium
-	@$(side-by-side) node-modules check-format
-	@$(MAKE) --no-print-directory check-generated build
+	@$(side-by-side) node-modules build
 	@echo "Running the tests. Each group prints its results when it ends."
-	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types SHORT=$(short)
+	@$(side-by-side) $(GO_TESTS) test-smoke test-unit SHORT=$(short)
 	$(call step,make test passed)
 
 # `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs both in full.
@@ -44,7 +44,8 @@ elapsed = printf '\n== %s took %d min %d s\n' "$(1)" $$((SECONDS / 60)) $$((SECO
 .PHONY: test-rest
 test-rest: ## only what test-all adds to make test
 	@scripts/need-tools.sh all
-	@$(side-by-side) build-race check-tidy node-modules
+	@$(MAKE) --no-print-directory check-generated
+	@$(side-by-side) build-race check-format check-types check-tidy
 	@$(side-by-side) test-nats test-background
 	@$(side-by-side) test-browser-rest test-go-rest test-release
 
