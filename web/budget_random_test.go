@@ -23,13 +23,14 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/session"
 	"raftplayground/web/internal/httpserver"
 	"raftplayground/web/internal/middleware"
 )
 
 var (
-	firstVisitor = flag.Int("first-visitor", 0, "the seed of the first random visitor of each kind")
+	firstVisitor = flag.Int("first-visitor", sweep.FirstSeed(0), "the seed of the first random visitor of each kind")
 	visitorCount = flag.Int("visitors", 0, "how many random visitors of each kind to try, instead of the usual number")
 )
 
@@ -253,7 +254,7 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 	}
 	reached, kinds := map[string]int{}, 0
 	for i, kind := range visitors {
-		count := kind.count
+		count := sweep.Size(kind.count)
 		if *visitorCount > 0 {
 			count = *visitorCount
 		}
@@ -266,7 +267,7 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 					s.manager.Teach(library)
 					v := &visitor{homework{site: s}, rand.New(rand.NewPCG(uint64(seed), uint64(i))), seed, router, request{}, reached}
 					kind.visit(v)
-					if seed < *firstVisitor+max(2, *visitorCount) {
+					if seed < *firstVisitor+max(sweep.Size(2), *visitorCount) {
 						v.bringCrowd()
 					}
 				})

@@ -12,8 +12,24 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  sweep:
+    runs-on: ubuntu-latest
+    # As in test.yml.
+    container:
+      image: golang:1.26-trixie
+      options: --init --shm-size=2g
+    env:
+      HOME: /root
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - run: make sweep
+
   release:
-    needs: test
+    needs: [test, sweep]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:

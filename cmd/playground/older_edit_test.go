@@ -6,10 +6,13 @@ import (
 	"html"
 	"maps"
 	"net/url"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"raftplayground/internal/testkit/sweep"
 )
 
 // recordAssignments creates assignments whose exercises and columns depend most on the version: with the ideas that have few
@@ -81,7 +84,12 @@ func (c *child) checkEdits(results, student string) {
 	if !original.Has("idea") { // the first idea would replace those of the lessons
 		edits.Del("idea")
 	}
-	for _, field := range slices.Sorted(maps.Keys(edits)) {
+	fields := slices.Sorted(maps.Keys(edits))
+	// CI edits every field in the newest fixture, and the one that changes the most in the others.
+	if !sweep.IsFull() && !strings.HasSuffix(c.Name(), filepath.Base(newestFixture)) {
+		fields = []string{"lesson"}
+	}
+	for _, field := range fields {
 		form := maps.Clone(original)
 		form[field] = edits[field]
 		save("changing "+field, form, field == "lesson" || field == "idea" || field == "exercises")

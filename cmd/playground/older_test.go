@@ -98,6 +98,9 @@ func TestBackupsFromOlderVersionsRestore(t *testing.T) {
 	if err != nil || len(backups) == 0 {
 		t.Fatalf("no backups: %v", err)
 	}
+	if testing.Short() {
+		backups = []string{filepath.Join(newestFixture, fixtureBackup)}
+	}
 	for _, backup := range backups {
 		fixture := filepath.Dir(backup)
 		t.Run(filepath.Base(fixture), func(t *testing.T) {

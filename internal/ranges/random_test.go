@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/clusterfacts"
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/kv"
@@ -17,11 +18,12 @@ import (
 	"raftplayground/raft/sim"
 )
 
-var firstSeed = flag.Uint64("first-seed", 0, "the seed of the first random run")
+var firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](0), "the seed of the first random run")
 
 func seeds(n int) func(func(uint64) bool) {
+	n = sweep.Size(n)
 	if testing.Short() {
-		n = min(n/4, 50)
+		n = min(n, 50)
 	}
 	return func(yield func(uint64) bool) {
 		for i := uint64(0); i < uint64(n) && yield(*firstSeed+i); i++ {

@@ -10,12 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft/sim"
 )
 
 var (
-	schedules = flag.Int("schedules", defaultSchedules, "how many random schedules to try")
-	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first")
+	schedules = flag.Int("schedules", sweep.Size(20_000), "how many random schedules to try")
+	firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](1), "the seed of the first")
 	eventsTo  = flag.String("events", "", "a folder for the events of the correct ones, a file each")
 )
 

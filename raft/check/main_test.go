@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// With -short, the randomized tests try fewer seeds. CI tries them all.
+// With -short, the randomized tests try fewer seeds.
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if testing.Short() {
-		*schedules, *paxosSchedules = *schedules/40, *paxosSchedules/6
+		*schedules, *paxosSchedules = *schedules/10, *paxosSchedules/6
 	}
 	m.Run()
 }

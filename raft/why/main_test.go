@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// With -short, the randomized tests try fewer seeds. CI tries them all.
+// With -short, the randomized tests try fewer seeds.
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if testing.Short() {
-		*schedules /= 8
+		*schedules /= 4
 	}
 	m.Run()
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
@@ -13,8 +14,8 @@ import (
 )
 
 var (
-	schedules = flag.Uint64("why.schedules", 400, "how many random schedules to ask")
-	firstSeed = flag.Uint64("why.first", 1, "the seed of the first")
+	schedules = flag.Uint64("why.schedules", sweep.Size[uint64](400), "how many random schedules to ask")
+	firstSeed = flag.Uint64("why.first", sweep.FirstSeed[uint64](1), "the seed of the first")
 )
 
 // leaderWithin is the time limit for an election after the remedies. With lost and delayed messages several attempts may be
@@ -210,7 +211,8 @@ func (x *chaos) membership() sim.Action {
 func TestRandomEntries(t *testing.T) {
 	codes := map[string]int{}
 	asked, missed := 0, 0
-	for seed := *firstSeed; seed < *firstSeed+*schedules; seed++ {
+	runs := max(*schedules, 400) // the limit is a rate, which a smaller sample can't measure
+	for seed := *firstSeed; seed < *firstSeed+runs; seed++ {
 		m := randomMoment(t, seed)
 		at := raft.NodeID(seed%uint64(m.c.Count())) + 1
 		index, term := lastOf(m, at)

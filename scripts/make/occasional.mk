@@ -24,17 +24,9 @@ screenshots-cards: setup build ## save the picture of every lesson card without 
 	$(call step,card screenshots)
 	$(in-browser) FOLDER="$(abspath $(FOLDER))" LESSONS="$(LESSONS)" scripts/node.sh run e2e/card-pictures.ts
 
-.PHONY: sweep-actions
-sweep-actions: setup build ## try every kind of action of free play while playing, paused, rewound and in manual mode; CI tries a sample
-	$(in-chromium) SWEEP=all scripts/node.sh test e2e actions
-
-.PHONY: sweep-screens
-sweep-screens: setup build ## look for covered text and hidden main buttons in every page, dialog and banner (PLACES=dialog); CI tries a sample
-	$(in-chromium) SWEEP=all scripts/node.sh test e2e legible
-
-.PHONY: sweep-share
-sweep-share: node-modules build ## open the links that Share gives for every lesson step and figure; CI tries a sample
-	$(in-chromium) SWEEP=all scripts/node.sh test e2e share-sweep
+.PHONY: sweep
+sweep: setup build build-race ## run the long sweeps at full size with a new seed; CI tries a fixed sample (SEED=123, ONLY=course for one file of browser tests)
+	@$(in-browser) $(seldom-collected) SEED="$(SEED)" ONLY="$(ONLY)" scripts/sweep.sh
 
 .PHONY: test-times
 test-times: ## measure how long each file of browser tests takes, so that the processes get equal shares
@@ -43,7 +35,11 @@ test-times: ## measure how long each file of browser tests takes, so that the pr
 	awk '{ sum[$$1] += $$2 } END { for (file in sum) print file, int(sum[file]) + 1 }' static/.tests/times | sort >static/e2e/seconds.txt
 
 # Aliases for scripts that use other names for these targets.
-.PHONY: program raced-program looks bench-page check-modules check-systems test-peers test-replicas
+.PHONY: sweep-actions sweep-screens sweep-share program raced-program looks bench-page check-modules check-systems test-peers test-replicas
+sweep-actions: ONLY = actions
+sweep-screens: ONLY = legible
+sweep-share: ONLY = share-sweep
+sweep-actions sweep-screens sweep-share: sweep
 program: build
 raced-program: build-race
 looks: screenshots-a11y

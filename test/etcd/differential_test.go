@@ -11,10 +11,13 @@ import (
 
 	pb "go.etcd.io/raft/v3/raftpb"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 )
 
-var schedules = flag.Int("schedules", 10_000, "how many random schedules are given to both cores, half of them message by message and half in lockstep; in half of each the members change, logs are compacted, and CheckQuorum may be on")
+var schedules = flag.Int("schedules", sweep.Size(10_000), "how many random schedules are given to both cores, half of them message by message and half in lockstep; in half of each the members change, logs are compacted, and CheckQuorum may be on")
+
+var firstSeed = sweep.FirstSeed[uint64](0)
 
 // op is a step of a schedule: what happens to server a, or on the link from a to b.
 type op struct {
@@ -95,7 +98,8 @@ func TestSchedulesOfMessages(t *testing.T) {
 	weights := map[opKind]int{campaign: 6, beatNow: 6, propose: 12, deliver: 120, double: 6, drop: 8, crash: 2, restart: 4,
 		stall: 3, sync: 5, cutLink: 2, mendLink: 4}
 	var elected, committed, confs, installed [2]int
-	for seed := range uint64(*schedules / 2) {
+	for n := range uint64(*schedules / 2) {
+		seed := firstSeed + n
 		r := rand.New(rand.NewPCG(seed, 1))
 		o := faultOptions{servers: 3 + r.IntN(3), preVote: r.IntN(2) == 0, small: r.IntN(2) == 0}
 		weights := weights
@@ -141,8 +145,8 @@ func TestSchedulesOfMessages(t *testing.T) {
 // go both ways: our heartbeats carry what may have been lost, even to a follower that can't be heard.)
 func TestSchedulesInLockstep(t *testing.T) {
 	leaders, committed := 0, 0
-	for seed := range uint64(*schedules / 4) {
-		ours, err := runInLockstep(seed, raft.RuleSet{})
+	for n := range uint64(*schedules / 4) {
+		ours, err := runInLockstep(firstSeed+n, raft.RuleSet{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -60,8 +60,8 @@ func (s *side[M]) changes() (count int) {
 // turned off: with etcd it has got the entry that removes it, with us it has not.
 func TestChangingMembersInLockstep(t *testing.T) {
 	leaders, committed, confs, installed := 0, 0, 0, 0
-	for seed := range uint64(*schedules / 4) {
-		ours, err := runMembersInLockstep(seed, raft.RuleSet{})
+	for n := range uint64(*schedules / 4) {
+		ours, err := runMembersInLockstep(firstSeed+n, raft.RuleSet{})
 		if err != nil {
 			t.Fatal(err)
 		}

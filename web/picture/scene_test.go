@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
@@ -73,13 +74,13 @@ func TestPicturesOfRandomRunsAreReadable(t *testing.T) {
 	if testing.Short() {
 		t.Skip("draws many random runs")
 	}
-	const seeds = uint64(7)
+	first, seeds := sweep.FirstSeed[uint64](0), sweep.Size[uint64](7)
 	var allRules raft.RuleSet
 	for _, r := range raft.Rules() {
 		allRules = allRules.With(r)
 	}
 	for _, servers := range []int{3, 5, 9} {
-		for seed := range seeds {
+		for seed := first; seed < first+seeds; seed++ {
 			disturb(t, seed, servers, func(cluster *sim.Cluster) {
 				state := cluster.State()
 				viewer := View{Viewer: raft.NodeID(1 + int(state.Now)%servers)}

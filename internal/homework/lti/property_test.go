@@ -18,9 +18,10 @@ import (
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/testkit/lms"
+	"raftplayground/internal/testkit/sweep"
 )
 
-var semesters = flag.Int("semesters", 40, "how many random sequences TestNoGradeFallsUnconfirmedAndNoneIsLost plays")
+var semesters = flag.Int("semesters", sweep.Size(40), "how many random sequences TestNoGradeFallsUnconfirmedAndNoneIsLost plays")
 
 var users = []string{"ann", "bob"}
 
@@ -348,10 +349,11 @@ func (m *semester) checkNothingIsLost() {
 func TestNoGradeFallsUnconfirmedAndNoneIsLost(t *testing.T) {
 	count := *semesters
 	if testing.Short() {
-		count /= 20
+		count /= 5
 	}
 	importer := NewImporter(t)
-	for seed := range uint64(count) {
+	for n := range uint64(count) {
+		seed := sweep.FirstSeed[uint64](0) + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			m := &semester{server: newServer(t), random: rand.New(rand.NewPCG(seed, 1)), importer: importer, allowed: map[string]int{}}
 			defer func() {

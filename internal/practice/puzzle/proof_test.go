@@ -10,6 +10,7 @@ import (
 	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/practice/puzzle"
 	"raftplayground/internal/testkit/practicecheck"
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/web/i18n"
 )
 
@@ -45,7 +46,7 @@ func prove(t *testing.T, e *practice.Exercise) {
 
 // The independent checker agrees with every answer, and every witness shows what it claims.
 func TestProof(t *testing.T) {
-	count := *exercises
+	count := sweep.Size(*exercises)
 	if testing.Short() {
 		count = 2 * practice.Levels
 	}

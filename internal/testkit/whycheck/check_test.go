@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
@@ -17,11 +18,12 @@ import (
 	"raftplayground/web/i18n"
 )
 
+// usualAnswers reach every text, so CI checks all of them instead of a sample.
 const usualAnswers = 4000
 
 var (
 	answers   = flag.Int("answers", usualAnswers, "how many answers to check")
-	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first scenario")
+	firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](1), "the seed of the first scenario")
 	show      = flag.String("show", "", "log the answers that contain a claim with this code, or all")
 )
 

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "../testkit/build-fixtures";
 import { fewer, isShort } from "../testkit/short";
+import { isFullSweep, sampleOf } from "../testkit/sweep";
 import { Program } from "./engine/program";
 import { phraseOf, playScenario, sizeOf } from "./engine/scenario";
 import { extrasOf, hasReached, scenariosOf, stages } from "./engine/stages";
@@ -195,15 +196,16 @@ test("running out of rounds is a warning while the leader makes progress, and a 
 });
 
 // Language models wrote these from the page alone. Each line is one version, with the verdict that it should get.
-// story.test.ts finds and replays the failure of each version that should fail.
+// story.test.ts finds and replays the failures of the versions that should fail.
 const folder = "src/build/testdata";
+const fullEffort = isFullSweep ? 1 : 0.25;
 for (const file of readdirSync(folder)) {
-  test(`every correct version of the solution ${file} passes`, { skip: isShort }, () => {
+  test(`the correct versions of the solution ${file} pass`, { skip: isShort }, () => {
     const lines = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n");
-    for (const [i, line] of lines.entries()) {
-      const { stage, passes, code } = JSON.parse(line);
-      if (!passes) continue;
-      const { problem } = verdictOf(code, stage, i < lines.length - 1 ? 0.01 : 1);
+    const correct = [...lines.entries()].filter(([, line]) => JSON.parse(line).passes);
+    for (const [i, line] of sampleOf(correct)) {
+      const { stage, code } = JSON.parse(line);
+      const { problem } = verdictOf(code, stage, i < lines.length - 1 ? 0.01 : fullEffort);
       assert.equal(problem, undefined, `line ${i + 1}: ${JSON.stringify(problem)}`);
     }
   });

@@ -6,6 +6,7 @@ import enLab from "../../../web/i18n/locales/en/lab.json";
 import { reduce } from "../run/reducer";
 import { edited, mistakes, ours, verdictOf } from "../testkit/build-fixtures";
 import { isShort } from "../testkit/short";
+import { sampleOf } from "../testkit/sweep";
 import { type Command, checkFrame } from "../wire/protocol";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -48,7 +49,7 @@ test("each failure replays as it was found, and its story is true", { skip: isSh
     .flatMap((file) => readFileSync(`src/build/testdata/${file}`, "utf8").trim().split("\n"))
     .map((line) => JSON.parse(line));
   const failing = [
-    ...written.filter(({ passes }) => !passes),
+    ...sampleOf(written.filter(({ passes }) => !passes)),
     ...Object.values(mistakes).map((code) => ({ code, stage: 8 })),
     ...stages.map((_, i) => ({ code: ours(i), stage: i + 1 })),
   ];

@@ -6,6 +6,7 @@ import test from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
 import { isShort } from "../testkit/short";
+import { firstSeed } from "../testkit/sweep";
 import type { Entry, Event, Message, Server, State } from "../wire/protocol";
 import { type Copies, copiesOf, pendingWrite } from "./copies";
 import * as fixtures from "./fixtures";
@@ -17,8 +18,7 @@ import { reduce } from "./reducer";
 
 type Run = { readonly seed: number; readonly start: State; readonly events: readonly Event[] };
 
-const { STORY_RUNS = "24", STORY_SEED = "0" } = process.env;
-const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
+const command = ["run", "../internal/testkit/storyfacts", "-runs", "24", "-seed", String(firstSeed(0))];
 const lines = isShort
   ? []
   : execFileSync("go", command, { encoding: "utf8", maxBuffer: Infinity }).trimEnd().split("\n");

@@ -1,5 +1,4 @@
 // Reads the card under the conditions that one or two gestures in Settings reach, on the real simulator.
-// SWEEP_RUNS and SWEEP_SEED choose more runs, or other ones.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -13,6 +12,7 @@ import { Past } from "../run/past";
 import { workingLeader } from "../run/reach";
 import { reduce } from "../run/reducer";
 import { isShort } from "../testkit/short";
+import { firstSeed, sweepSize } from "../testkit/sweep";
 import type { Command, Event, Micros, State } from "../wire/protocol";
 import { en } from "./catalogue";
 import { translator } from "./i18n";
@@ -125,9 +125,8 @@ test("the card under standing conditions", { skip: isShort }, async (t) => {
   };
 
   await t.test("no sentence repeats, the last action is on it, and its conclusion is current", async () => {
-    const { SWEEP_RUNS = "60", SWEEP_SEED = "0" } = process.env;
     const faults: string[] = [];
-    for (let seed = Number(SWEEP_SEED); seed < Number(SWEEP_SEED) + Number(SWEEP_RUNS); seed++) {
+    for (let seed = firstSeed(0); seed < firstSeed(0) + sweepSize(60); seed++) {
       let dice = seed + 1;
       const pick = <T>(all: readonly T[]): T => {
         dice = (Math.imul(dice ^ (dice >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;

@@ -1,5 +1,5 @@
 // Checks every statement of the card against facts that Go writes about experiments and random runs.
-// STORY_RUNS and STORY_SEED choose more runs, or other ones. UPDATE=1 rewrites testdata/cards.txt.
+// UPDATE=1 rewrites testdata/cards.txt.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -14,6 +14,7 @@ import { Chronicle } from "../run/story/chronicle";
 import type { Line } from "../run/story/plot";
 import { isShort } from "../testkit/short";
 import { type Run, verdicts } from "../testkit/story-conditions";
+import { firstSeed } from "../testkit/sweep";
 import { captionOf, captionText } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
@@ -215,8 +216,9 @@ function conditionOf(key: string): readonly string[] {
 test("every statement of the card agrees with Go's facts, however the moment is reached", {
   skip: isShort,
 }, async (t) => {
-  const { STORY_RUNS = "60", STORY_SEED = "0" } = process.env;
-  const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
+  // CI runs all of these, because a smaller sample misses some texts.
+  const randomRuns = 60;
+  const command = ["run", "../internal/testkit/storyfacts", "-runs", String(randomRuns), "-seed", String(firstSeed(0))];
   const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const [kinds, failures] = [new Set<string>(), new Map<string, string>()];
@@ -233,10 +235,11 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   }
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
-  assert.equal(runs, Number(STORY_RUNS));
+  assert.equal(runs, randomRuns);
   const texts = Object.keys({ ...en, ...enPaxos }).flatMap(conditionOf);
   const unchecked = texts.filter((kind) => !kinds.has(kind) && ![...labels, ...wordings].includes(kind));
-  assert.deepEqual(unchecked, [], "each text needs a condition, and an experiment that shows the text");
+  if (firstSeed(0) === 0)
+    assert.deepEqual(unchecked, [], "each text needs a condition, and an experiment that shows the text");
   const golden = "src/words/testdata/cards.txt";
   if (process.env["UPDATE"]) writeFileSync(golden, cards);
   const [got, want] = [cards.split("\n"), readFileSync(golden, "utf8").split("\n")];

@@ -15,6 +15,7 @@ import (
 
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -42,7 +43,7 @@ func TestInterruptionsCostNoCredit(t *testing.T) {
 		}
 		t.Run(l.Name, func(t *testing.T) {
 			straight := playLesson(t, library, l, nil)
-			interrupted := playLesson(t, library, l, rand.New(rand.NewPCG(1, uint64(i))))
+			interrupted := playLesson(t, library, l, rand.New(rand.NewPCG(sweep.FirstSeed[uint64](1), uint64(i))))
 			for _, step := range l.Steps {
 				want, got := goalsIn(straight, l, step), goalsIn(interrupted, l, step)
 				if !straight.Solved(l, step) {

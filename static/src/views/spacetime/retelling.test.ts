@@ -1,5 +1,4 @@
 // What the folded timeline says about repairs, storms and partitions, against seeded runs of the real simulator.
-// SWEEP_RUNS and SWEEP_SEED choose more runs, or other ones.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -10,6 +9,7 @@ import { lastIndex } from "../../run/logs";
 import { workingLeader } from "../../run/reach";
 import { reduce } from "../../run/reducer";
 import { isShort } from "../../testkit/short";
+import { firstSeed } from "../../testkit/sweep";
 import type { Command, Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -188,10 +188,9 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
     go.stdin.write(`${JSON.stringify(request)}\n`);
     return JSON.parse((await replies.next()).value);
   };
-  const { SWEEP_RUNS = "3", SWEEP_SEED = "1" } = process.env;
 
   for (const [name, script] of Object.entries(scripts)) {
-    for (let seed = Number(SWEEP_SEED); seed < Number(SWEEP_SEED) + Number(SWEEP_RUNS); seed++) {
+    for (let seed = firstSeed(1); seed < firstSeed(1) + 3; seed++) {
       await t.test(`${name}, seed ${seed}`, async () => {
         const run = new Run(ask, (await ask({ seed, servers: 5, keyframe: true })).state);
         await run.do(undefined, 1000);

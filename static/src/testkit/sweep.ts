@@ -1,0 +1,18 @@
+// For tests: CI tries a fixed sample of each long sweep. `make sweep` sets SWEEP=all to run them at full size, and SWEEP_SEED to
+// try other seeds. internal/testkit/sweep does the same in Go.
+
+export const isFullSweep: boolean = process.env["SWEEP"] === "all";
+
+/** How many cases to try: all of them in a full sweep, and otherwise a quarter, rounded up. */
+export function sweepSize(full: number): number {
+  return isFullSweep ? full : Math.ceil(full / 4);
+}
+
+export function firstSeed(usual: number): number {
+  return Number(process.env["SWEEP_SEED"] || usual);
+}
+
+/** All cases in a full sweep, and otherwise the last and every fourth before it. */
+export function sampleOf<T>(cases: readonly T[]): readonly T[] {
+  return cases.filter((_, i) => isFullSweep || (cases.length - 1 - i) % 4 === 0);
+}
