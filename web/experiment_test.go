@@ -60,7 +60,7 @@ func TestExperimentRunsOpenAtTheirMoment(t *testing.T) {
 	list := s.ask(nil, "GET", "/experiments", "").body
 	for _, e := range experiment.All() {
 		page := "/experiments/" + e.Name
-		if got := s.ask(nil, "GET", page+"?utm_source=mail", ""); got.StatusCode != http.StatusOK || !strings.Contains(list, page+`"`) {
+		if got := s.ask(nil, "GET", page+"?utm_source=mail", ""); got.StatusCode != http.StatusOK || !strings.Contains(list, page) {
 			t.Errorf("%s has status %d, or is not listed", page, got.StatusCode)
 		}
 		request, _ := experiment.Parse(e.Name, url.Values{"seed": {"7"}})

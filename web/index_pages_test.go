@@ -15,7 +15,7 @@ func TestIndexPagesLeadToEverythingWithPictures(t *testing.T) {
 		"/tools":       {"/trace#logs", "/trace", "/experiments", "/lessons/partial-partition", "/lessons/flapping-server"},
 		"/teaching":    {"/intro", "/story", "/ranges", "/practice/teaching", "/build/check", "/assignments"},
 		"/practice":    {"/practice/exam", "/review"},
-		"/experiments": {"/experiments/throughput"},
+		"/experiments": {"/experiments/throughput?hide=paxos", "/experiments/stopped-ranges"},
 	} {
 		_, main, _ := strings.Cut(s.get(path).body, "<main")
 		for _, link := range links {

@@ -149,6 +149,7 @@ func TestPreviewKeepsWhatALinkShows(t *testing.T) {
 	run, _ := ranges.Tour()[4].Run.Link()
 	for _, page := range []string{
 		"/story?story=intro-crash", "/ranges?run=" + run, "/embed/ranges/view?run=" + run, "/embed?seed=7654321", "/experiments/downtime?spread=50",
+		"/experiments/downtime?hide=paxos",
 	} {
 		a := s.get(page + "&other=1")
 		if !strings.Contains(a.body, `property="og:url" content="`+s.url+page+`"`) {

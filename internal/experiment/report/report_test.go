@@ -71,6 +71,12 @@ func variety(t *testing.T) (all []experiment.Result) {
 		r.Points[22].X, r.Points[23].X = rates[0], rates[1]
 		all = append(all, r.Request.Summarize(r.Points))
 	}
+	overloaded := invented(t, "throughput", "series=neither", slices.Repeat([]float64{15}, 12)...)
+	overloaded.Points[11].X = 5
+	all = append(all, overloaded.Request.Summarize(overloaded.Points))
+	for _, name := range []string{"packet-loss", "flapping-link"} {
+		all = append(all, invented(t, name, "", slices.Repeat([]float64{100}, 25)...))
+	}
 	return append(all, invented(t, "figure16-bottom", "series=12-24", slices.Repeat([]float64{30}, 1000)...))
 }
 
@@ -88,7 +94,7 @@ func TestEveryResultCanBeWrittenInEveryFormat(t *testing.T) {
 					t.Fatalf("%s: %v", r.Request.Key(), err)
 				}
 			}
-			if bad := unfilled.FindString(text.String() + data.String() + plot.String()); bad != "" || Sentence(p, r) == "" {
+			if bad := unfilled.FindString(text.String() + data.String() + plot.String() + fmt.Sprint(AnswerOf(p, r))); bad != "" || Sentence(p, r) == "" {
 				t.Errorf("%s in %s: the output contains %q, and the sentence is %q", r.Request.Key(), p.Lang(), bad, Sentence(p, r))
 			}
 			if rows, err := csv.NewReader(&table).ReadAll(); err != nil || len(rows) != r.Done+1 {
@@ -128,6 +134,12 @@ func TestEveryCatalogTextIsUsed(t *testing.T) {
 	var labels []byte
 	for _, r := range variety(t) {
 		note(r.Findings)
+		answer := r.Answer()
+		note(answer.Caption)
+		for _, f := range answer.Figures {
+			note(f.Label)
+			note(f.Notes)
+		}
 		for run := range r.Request.Runs {
 			note(r.Request.Conditions(run))
 		}
@@ -188,6 +200,52 @@ func TestSentencesQuoteTheData(t *testing.T) {
 	} {
 		if got := Sentence(english, r); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestAnswersNameTheirConditionAndIncludeTheWinner(t *testing.T) {
+	// Raft, PreVote, CheckQuorum and both, at 0, 20, 40, 60 and 80% loss.
+	loss := slices.Repeat([]float64{100, 100, 100, 100, 100, 100, 100, 100, 52, 20, 52, 87, 2, 10, 2, 0, 0, 0, 0, 0}, 5)
+	for _, c := range []struct {
+		result experiment.Result
+		want   string
+	}{
+		{
+			invented(t, "packet-loss", "links=all&series=raft,prevote,checkquorum,both", loss...),
+			"Median availability when all links lose 40% of their messages. Raft's options differ most there. " +
+				"Up to 20% loss, they all have a median of 100%. | 52% Raft [] | 20% Raft + PreVote [] | " +
+				"52% Raft + CheckQuorum [no clear difference] | 87% Raft + both []",
+		},
+		{
+			invented(t, "downtime", "spread=5", slices.Repeat([]float64{7000, 175, 7000, 175, 10_000, 400}, 2)...),
+			"Time without a leader after a crash, with election timeouts of 150–155 ms. | 7 s Raft, median [] | " +
+				"> 10 s Raft, slowest of 6 [] | 175 ms Multi-Paxos, median [] | 400 ms Multi-Paxos, slowest of 6 []",
+		},
+		{
+			invented(t, "figure16-top", "series=150-151,150-175", 3700, 134, 9000, 625),
+			"Median time without a leader, by election timeout. The default disk write time of 2.4 ms is fitted to the paper's " +
+				"curves, so a match doesn't confirm them. | 3.7 s 150–151 ms [paper: 1.2 s slowest: 9 s] | " +
+				"134 ms 150–175 ms [paper: 141 ms slowest: 625 ms]",
+		},
+		{
+			invented(t, "regions", "series=write,lease&client=southeast-asia", 270, 160, 320, 230, 320, 170, 181, 3, 180, 76),
+			"For a client in Southeast Asia, writes are fastest with the leader in Southeast Asia or Japan East. Median latencies " +
+				"with the leader in Southeast Asia: | 181 ms Write [worst region: 320 ms] | 3 ms Lease read []",
+		},
+	} {
+		answer := AnswerOf(english, c.result)
+		got := answer.Caption
+		for _, f := range answer.Figures {
+			got += fmt.Sprintf(" | %s %s %v", f.Value, f.Label, f.Notes)
+		}
+		if got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+	for _, r := range []experiment.Result{invented(t, "regions", "", 5, 4), invented(t, "throughput", "series=paxos", loss...)} {
+		if answer := AnswerOf(english, r); answer != nil {
+			t.Errorf("%s lacks the runs for an answer, but has %v", r.Request.Key(), answer)
 		}
 	}
 }

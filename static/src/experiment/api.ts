@@ -19,7 +19,7 @@ export type Param = Labeled & {
   readonly max: number;
   readonly step: number;
   readonly default: number;
-  /** If present, the slider selects one of these by its index. */
+  /** If present, the value is an index into these. */
   readonly choices?: readonly Labeled[];
 };
 
@@ -71,6 +71,17 @@ export type Group = {
   readonly chance?: { readonly percent: number; readonly low: number; readonly high: number };
 };
 
+/** A result at a glance. */
+export type Answer = { readonly caption: string; readonly figures: readonly Figure[] };
+
+export type Figure = {
+  readonly value: string;
+  readonly label: string;
+  readonly notes: readonly string[];
+  /** The run that stands for it in the plot. */
+  readonly run: number;
+};
+
 export type Result = {
   /** The parameters that were asked for. */
   readonly query: string;
@@ -80,6 +91,7 @@ export type Result = {
   /** The groups of each series. */
   readonly groups: readonly (readonly Group[])[];
   readonly sentence: string;
+  readonly answer?: Answer | undefined;
 };
 
 type Reply = {
@@ -88,6 +100,7 @@ type Reply = {
   readonly points: readonly (readonly [series: number, x: number, value: number, censored: 0 | 1])[];
   readonly series: readonly { readonly name: string; readonly groups: readonly Group[] }[];
   readonly sentence: string;
+  readonly answer?: Answer;
 };
 
 /** The server rejected a request. The message says why. */
@@ -120,7 +133,7 @@ export async function* fetchResults(
       })),
     );
     const groups = series.map((one) => reply.series.find((found) => found.name === one.name)?.groups ?? []);
-    yield { query, runs, total, groups, sentence: reply.sentence };
+    yield { query, runs, total, groups, sentence: reply.sentence, answer: reply.answer };
   }
 }
 

@@ -6,8 +6,8 @@
 // paused   shows empty axes until it is removed.
 // compact  uses the layout for lesson cards.
 //
-// It fires "experiment-change" when a slider is released, and "experiment-result" when all runs are done. Both bubble, and have
-// the query in detail.params. The second also has detail.sentence.
+// It fires "experiment-change" when a slider is released or a series is toggled, and "experiment-result" when all runs are done.
+// Both bubble, and have the query in detail.params. The first also has detail.hide, and the second detail.sentence.
 
 import { type Definition, fetchDefinition, Rejected } from "./api";
 import { Widget } from "./widget";

@@ -15,9 +15,12 @@ export function connectPage(main: HTMLElement): void {
   showLinks(main, new URLSearchParams(location.search));
   main.addEventListener("experiment-change", (event) => {
     const url = new URL(location.href);
-    new URLSearchParams((event as CustomEvent<{ params: string }>).detail.params).forEach((value, name) => {
+    const { params, hide } = (event as CustomEvent<{ params: string; hide: string }>).detail;
+    new URLSearchParams(params).forEach((value, name) => {
       url.searchParams.set(name, value);
     });
+    if (hide === "") url.searchParams.delete("hide");
+    else url.searchParams.set("hide", hide);
     showLinks(main, url.searchParams);
     try {
       history.replaceState(history.state, "", url);

@@ -36,6 +36,12 @@ export function seriesIn({ series }: Pick<Experiment, "series">, query: string):
   return series.flatMap(({ name }, index) => (names === undefined || names.includes(name) ? [index] : []));
 }
 
+/** Returns the indexes of the series that a link hides. They still run, so hiding one doesn't change the others' results. */
+export function hiddenIn({ series }: Pick<Experiment, "series">, query: string): Set<number> {
+  const names = new URLSearchParams(query).get("hide")?.split(",") ?? [];
+  return new Set(series.flatMap(({ name }, index) => (names.includes(name) ? [index] : [])));
+}
+
 function valueAt({ choices }: Param, position: number): string {
   return choices?.[position]?.name ?? String(position);
 }

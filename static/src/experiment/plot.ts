@@ -21,7 +21,11 @@ export type Picture = {
   readonly previous: readonly Curve[];
   /** Curves that aren't drawn, but that the axes leave room for. */
   readonly reserved: readonly Curve[];
+  /** The runs that the answer quotes, which get a halo. */
+  readonly quoted: readonly number[];
 };
+
+type Which = "current" | "previous";
 
 /** A spot, and its place in the plot's box in CSS pixels. */
 export type Hit = { readonly spot: Spot; readonly left: number; readonly top: number };
@@ -33,6 +37,7 @@ const reach = 24;
 const maxLabeled = 2;
 
 const dot = "M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0z";
+const halo = "M-12 0a12 12 0 1 0 24 0a12 12 0 1 0-24 0z";
 
 /** One of uPlot's series. Each of the experiment's series has several. */
 type Layer = { readonly spots: (picture: Picture) => readonly Place[]; readonly options: uPlot.Series };
@@ -45,7 +50,7 @@ export class Plot {
   readonly #resized = new ResizeObserver(() => this.#rebuild());
   readonly #themeChosen = new MutationObserver(() => this.#rebuild());
   readonly #systemTheme = matchMedia("(prefers-color-scheme: dark)");
-  #picture: Picture = { current: [], previous: [], reserved: [] };
+  #picture: Picture = { current: [], previous: [], reserved: [], quoted: [] };
   #ranges: { readonly x: Range; readonly y: Range };
   #chart: uPlot | undefined;
 
@@ -210,9 +215,9 @@ export class Plot {
 
   #createLayers(): readonly Layer[] {
     const each = (layer: (series: number) => Layer): Layer[] => this.#layout.experiment.series.map((_, i) => layer(i));
-    const of = (which: keyof Picture, series: number, part: keyof Curve) => (picture: Picture) =>
+    const of = (which: Which, series: number, part: keyof Curve) => (picture: Picture) =>
       (picture[which][series] ?? emptyCurve)[part];
-    const line = (series: number, which: keyof Picture, width: number, alpha: number): Layer => {
+    const line = (series: number, which: Which, width: number, alpha: number): Layer => {
       const { color, dash } = styleOf(series);
       const spots = of(which, series, "line");
       const paths = (chart: uPlot) => ({ stroke: linePath(chart, spots(this.#picture)), flags: 0 });
@@ -230,7 +235,7 @@ export class Plot {
       const paths = (chart: uPlot) => ({ stroke: marksPath(chart, spots(this.#picture), symbol, 1.5), flags: 0 });
       return { spots, options: { stroke: () => this.#color(color), width: 1.5, paths } };
     };
-    const bars = (series: number, which: keyof Picture): Layer => {
+    const bars = (series: number, which: Which): Layer => {
       const spots = of(which, series, "bars");
       const color = () => this.#color(styleOf(series).color);
       const part = which === "current" ? "fill" : "stroke";
@@ -242,7 +247,14 @@ export class Plot {
       const paths = (chart: uPlot) => ({ stroke: pairsPath(chart, spots(this.#picture)), flags: 0 });
       return { spots, options: { stroke: () => this.#color(styleOf(series).color), width: 3, alpha: 0.5, paths } };
     };
+    const halos = (series: number): Layer => {
+      const spots = ({ current, quoted }: Picture) =>
+        quoted.flatMap((index) => current[series]?.targets.find(({ run }) => run.run === index) ?? []);
+      const paths = (chart: uPlot) => ({ fill: marksPath(chart, spots(this.#picture), halo), flags: 0 });
+      return { spots, options: { fill: () => this.#color(styleOf(series).color), alpha: 0.25, paths } };
+    };
     return [
+      ...each(halos),
       ...each(intervals),
       ...each((i) => bars(i, "previous")),
       ...each((i) => bars(i, "current")),

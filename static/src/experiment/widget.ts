@@ -1,10 +1,20 @@
-// The sliders, plot and result of one experiment.
+// The answer, plot and controls of one experiment.
 
 import { html, nothing, render, type TemplateResult } from "lit-html";
-import { type Definition, fetchResults, type Param, Rejected, type Result, runURL } from "./api";
+import {
+  type Definition,
+  type Figure,
+  fetchResults,
+  type Labeled,
+  type Param,
+  Rejected,
+  type Result,
+  runURL,
+} from "./api";
 import { curvesOf, emptyCurve, worstRun } from "./curves";
+import { glance, shownFigures } from "./glance";
 import { Labels } from "./labels";
-import { changedParams, completeQuery, positionOf, seriesIn, withPosition } from "./params";
+import { changedParams, completeQuery, hiddenIn, positionOf, seriesIn, withPosition } from "./params";
 import { type Hit, Plot } from "./plot";
 import { Runner, type Source } from "./runner";
 import { styleOf } from "./series-style";
@@ -19,9 +29,6 @@ export type Settings = {
   readonly paused: boolean;
 };
 
-/** If a slider's name and one of its choices have more characters than this, they get a line each. */
-const maxLineLength = 36;
-
 export class Widget {
   readonly #host: HTMLElement;
   readonly #root = document.createElement("div");
@@ -30,7 +37,7 @@ export class Widget {
   readonly #runner: Runner;
   /** Runs Settings.fit. If it fails, the axes just fit what is drawn. */
   readonly #fit: Runner;
-  readonly #hidden = new Set<number>();
+  #hidden = new Set<number>();
   #plot: Plot | undefined;
   #settings: Settings | undefined;
   #query = "";
@@ -60,6 +67,7 @@ export class Widget {
     const query = settings.query === before?.query ? this.#query : completeQuery(this.#experiment, settings.query);
     const unchanged = query === this.#query && settings.paused === before?.paused;
     this.#query = query;
+    if (before === undefined) this.#hidden = hiddenIn(this.#experiment, settings.query);
     if (unchanged) this.#render();
     else if (settings.paused) this.#runner.reset();
     else {
@@ -83,6 +91,16 @@ export class Widget {
     return this.#definition.experiment;
   }
 
+  get #isCompact(): boolean {
+    return this.#host.hasAttribute("compact");
+  }
+
+  /** The compact layout has no figures, because the text around it states the result. */
+  get #figures(): readonly Figure[] {
+    const { current } = this.#runner;
+    return this.#isCompact || current === undefined ? [] : shownFigures(current, this.#hidden);
+  }
+
   /** A result that only lacked some of the series would be hidden behind the current one. */
   get #previous(): Result | undefined {
     const { previous } = this.#runner;
@@ -104,14 +122,17 @@ export class Widget {
       (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (shown.includes(i) ? curve : emptyCurve));
     this.#plot ??= new Plot(this.#part(".canvas"), this.#definition, this.#labels);
     const reserved = this.#fit.current ? curvesOf(this.#definition, this.#fit.current) : [];
-    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#previous), reserved });
+    const quoted = this.#figures.map(({ run }) => run);
+    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#previous), reserved, quoted });
   }
 
   #render(): void {
     this.#host.dataset["state"] = this.#runner.state;
     const shown = this.#experiment.params.filter(({ name }) => this.#settings?.sliders?.includes(name) ?? true);
-    const sliders = html`<div class="sliders">${shown.map((param) => this.#slider(param))}</div>`;
-    render([this.#figure(), shown.length > 0 ? sliders : nothing, this.#outcome()], this.#root);
+    const controls = shown.map((param) => (param.choices ? this.#choice(param) : this.#slider(param)));
+    const sliders = html`<div class="sliders">${controls}</div>`;
+    const answer = this.#isCompact ? nothing : this.#answer();
+    render([answer, this.#chart(), shown.length > 0 ? sliders : nothing, this.#outcome()], this.#root);
     if (this.#hit === undefined) return;
     // The content security policy forbids style attributes, but not this.
     const { style } = this.#part(".run-tip");
@@ -120,7 +141,26 @@ export class Widget {
     style.setProperty("--share", String(this.#hit.left / this.#part(".canvas").clientWidth));
   }
 
-  #figure(): TemplateResult {
+  #answer(): TemplateResult {
+    const { state, current, error } = this.#runner;
+    if (state === "failed") return html`<div class="glance">${this.#failure(error)}</div>`;
+    const figures = this.#figures;
+    if (current !== undefined && figures.length > 0) return html`<div class="glance">${glance(current, figures)}</div>`;
+    const standIn = state === "done" ? current?.sentence : this.#labels.t("ui.experiments.running");
+    return html`<div class="glance"><p class="finding">${standIn}</p></div>`;
+  }
+
+  #failure(error: unknown): TemplateResult {
+    const { t } = this.#labels;
+    return html`
+      <p class="failure" role="alert">
+        ${error instanceof Rejected ? t("ui.experiments.rejected", { reason: error.message }) : t("ui.experiments.failed")}
+        <button class="chip" type="button" @click=${() => this.#runner.run(this.#query)}>${t("ui.experiments.retry")}</button>
+      </p>
+    `;
+  }
+
+  #chart(): TemplateResult {
     const { x, y } = this.#experiment;
     const { current, state } = this.#runner;
     const label = this.#labels.t("ui.experiments.plot", { x: this.#labels.axis(x), y: this.#labels.axis(y) });
@@ -131,7 +171,7 @@ export class Widget {
           @pointerleave=${() => this.#point(undefined)}>
           <div class="canvas" role="img" aria-label=${label} @click=${(event: MouseEvent) => this.#open(event)}></div>
           <progress value=${done} ?hidden=${state !== "running"} aria-label=${this.#labels.t("ui.experiments.running")}></progress>
-          <p class="setting">${this.#host.hasAttribute("compact") ? this.#labels.timeouts(this.#query) : nothing}</p>
+          <p class="setting">${this.#isCompact ? this.#labels.timeouts(this.#query) : nothing}</p>
           ${this.#tooltip()}
         </div>
         <div class="series-key" role="group" aria-label=${this.#labels.t("ui.experiments.legend")}>
@@ -175,6 +215,7 @@ export class Widget {
     const toggle = (): void => {
       if (!this.#hidden.delete(series)) this.#hidden.add(series);
       this.#redraw();
+      this.#announceChange();
     };
     return html`
       <button type="button" aria-pressed=${!this.#hidden.has(series)} @click=${toggle}>
@@ -189,7 +230,7 @@ export class Widget {
     const [previous, current] = [this.#previous, this.#runner.current];
     if (previous === undefined) return nothing;
     const { t } = this.#labels;
-    const range = this.#host.hasAttribute("compact") ? this.#labels.timeouts(previous.query) : undefined;
+    const range = this.#isCompact ? this.#labels.timeouts(previous.query) : undefined;
     const changes = changedParams(this.#experiment.params, previous.query, current?.query ?? this.#query).map(
       (param) =>
         range !== undefined && ["timeout", "spread"].includes(param.name)
@@ -204,46 +245,72 @@ export class Widget {
     `;
   }
 
+  #move(param: Param, position: number): void {
+    // One drag passes many values. The comparison is with the one where it began.
+    if (!this.#dragging) this.#runner.keep();
+    this.#dragging = true;
+    this.#query = withPosition(this.#query, param, position);
+    if (this.#settings?.paused) this.#render();
+    else this.#runner.run(this.#query);
+  }
+
+  readonly #release = (): void => {
+    this.#dragging = false;
+    this.#announceChange();
+  };
+
+  #announceChange(): void {
+    const hidden = this.#experiment.series.filter((_, index) => this.#hidden.has(index));
+    this.#emit("experiment-change", { params: this.#query, hide: hidden.map(({ name }) => name).join(",") });
+  }
+
   #slider(param: Param): TemplateResult {
     const value = this.#labels.setting(param, this.#query);
-    const isLong = param.choices?.some(({ label }) => label.length + param.label.length > maxLineLength);
-    const move = ({ target }: Event): void => {
-      // One drag passes many values. The comparison is with the one where it began.
-      if (!this.#dragging) this.#runner.keep();
-      this.#dragging = true;
-      this.#query = withPosition(this.#query, param, (target as HTMLInputElement).valueAsNumber);
-      if (this.#settings?.paused) this.#render();
-      else this.#runner.run(this.#query);
-    };
-    const release = (): void => {
-      this.#dragging = false;
-      this.#emit("experiment-change", { params: this.#query });
-    };
+    const move = ({ target }: Event): void => this.#move(param, (target as HTMLInputElement).valueAsNumber);
     return html`
-      <label class=${isLong ? "stacked" : ""}>
+      <label class="slider">
         <span>${param.label}</span> <b aria-hidden="true">${value}</b>
         <input type="range" name=${param.name} min=${param.min} max=${param.max} step=${param.step}
-          .value=${String(positionOf(param, this.#query))} aria-valuetext=${value} @input=${move} @change=${release} />
+          .value=${String(positionOf(param, this.#query))} aria-valuetext=${value} @input=${move} @change=${this.#release} />
       </label>
+    `;
+  }
+
+  #choice(param: Param): TemplateResult {
+    const chip = ({ name, label }: Labeled, position: number): TemplateResult => html`
+      <label>
+        <input type="radio" name=${param.name} value=${name} .checked=${position === positionOf(param, this.#query)}
+          @input=${() => this.#move(param, position)} @change=${this.#release} /><span>${label}</span>
+      </label>
+    `;
+    // The form keeps the radio buttons of two experiments on one page apart.
+    return html`
+      <form>
+        <p aria-hidden="true">${param.label}</p>
+        <div class="choice" role="radiogroup" aria-label=${param.label}>${param.choices?.map(chip)}</div>
+      </form>
     `;
   }
 
   #outcome(): TemplateResult {
     const { state, current, error } = this.#runner;
-    const { t } = this.#labels;
-    const sentence = current?.sentence || (state === "running" ? t("ui.experiments.running") : "");
-    const failure = html`
-      <p class="failure" role="alert">
-        ${error instanceof Rejected ? t("ui.experiments.rejected", { reason: error.message }) : t("ui.experiments.failed")}
-        <button class="chip" type="button" @click=${() => this.#runner.run(this.#query)}>${t("ui.experiments.retry")}</button>
-      </p>
-    `;
     return html`
       <div class="findings">
-        ${state === "failed" ? failure : html`<p class="finding">${sentence}</p>`}
-        <p class="unseen" role="status">${state === "done" ? sentence : ""}</p>
-        ${current === undefined ? nothing : [this.#worstRun(current), this.#table(current)]}
+        ${state === "failed" && this.#isCompact ? this.#failure(error) : nothing}
+        <p class="unseen" role="status">${state === "done" ? current?.sentence : ""}</p>
+        ${current === undefined ? nothing : [this.#worstRun(current), this.#details(current), this.#table(current)]}
       </div>
+    `;
+  }
+
+  /** Without figures, the sentence takes their place above the plot. */
+  #details({ sentence }: Result): TemplateResult | typeof nothing {
+    if (this.#figures.length === 0) return nothing;
+    return html`
+      <details>
+        <summary>${this.#labels.t("ui.experiments.details")}</summary>
+        <p class="finding">${sentence}</p>
+      </details>
     `;
   }
 
@@ -253,16 +320,19 @@ export class Widget {
     if (run === undefined) return nothing;
     const { t } = this.#labels;
     const isChance = this.#experiment.plot === "chance";
+    const count = result.runs.filter(({ series }) => !this.#hidden.has(series)).length;
     return html`
-      <p class="worst">
-        <a class="chip primary" href=${runURL(this.#experiment.name, result.query, run.run)} target="_blank"
-          rel="noopener nofollow">${t(higherIsBetter || isChance ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
-        <span>${this.#labels.run(run)}</span>
-      </p>
-      <p class="hint">
-        ${t(isChance ? "ui.experiments.chances" : "ui.experiments.count", { count: this.#labels.number(result.runs.length) })}
-        ${this.#experiment.plot === "curve" ? t(this.#experiment.x.categories ? "ui.experiments.bars" : "ui.experiments.medians") : nothing}
-      </p>
+      <div class="open">
+        <p class="worst">
+          <a class="chip primary" href=${runURL(this.#experiment.name, result.query, run.run)} target="_blank"
+            rel="noopener nofollow">${t(higherIsBetter || isChance ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
+          <span>${this.#labels.run(run)}</span>
+        </p>
+        <p class="hint">
+          ${t(isChance ? "ui.experiments.chances" : "ui.experiments.count", { count: this.#labels.number(count) })}
+          ${this.#experiment.plot === "curve" ? t(this.#experiment.x.categories ? "ui.experiments.bars" : "ui.experiments.medians") : nothing}
+        </p>
+      </div>
     `;
   }
 

@@ -59,6 +59,7 @@ type results struct {
 	Done     int                 `json:"done"`
 	Series   []experiment.Series `json:"series"`
 	Sentence string              `json:"sentence"`
+	Answer   *report.Answer      `json:"answer,omitempty"`
 	// Points are the runs that the client doesn't have yet: the index of the series, x, the value, and 1 if it is censored.
 	Points [][4]float64 `json:"points"`
 }
@@ -85,7 +86,7 @@ func (h *Handlers) Results(w http.ResponseWriter, r *http.Request) error {
 	result := request.Summarize(points)
 	response := results{
 		Runs: result.Runs, Done: result.Done, Series: result.Series, Sentence: report.Sentence(httpx.Printer(r), result),
-		Points: [][4]float64{},
+		Answer: report.AnswerOf(httpx.Printer(r), result), Points: [][4]float64{},
 	}
 	for _, p := range points[min(have, len(points)):] {
 		row := [4]float64{float64(slices.Index(request.Experiment.Series, p.Series)), p.X, p.Value}

@@ -64,8 +64,8 @@ func (h *Handlers) render(w http.ResponseWriter, r *http.Request, embed *ui.Embe
 	}
 	p, e := httpx.Printer(r), request.Experiment
 	return h.site.Render(w, r, http.StatusOK, ui.ExperimentPage(ui.ExperimentData{
-		Printer: p, Experiment: summaryOf(p, e), Embed: embed, Definition: definitionOf(p, e), Accepts: acceptedKeys(e),
-		Unfolding: h.site.LinkPreviewWith(r, settingsIn(e, r.URL.Query())),
+		Printer: p, Experiment: summaryOf(p, e), Embed: embed, Definition: definitionOf(p, e), Accepts: linkKeys(e),
+		Unfolding: h.site.LinkPreviewWith(r, only(linkKeys(e), r.URL.Query())),
 	}))
 }
 
@@ -75,12 +75,17 @@ func DescribeLink(p *i18n.Printer, name string, query url.Values) (title string,
 	if err != nil {
 		return "", nil, err
 	}
-	return summaryOf(p, request.Experiment).Title, settingsIn(request.Experiment, query), nil
+	return summaryOf(p, request.Experiment).Title, only(linkKeys(request.Experiment), query), nil
 }
 
 func summaryOf(p *i18n.Printer, e *experiment.Experiment) ui.Experiment {
 	d := report.Describe(p, e)
 	summary := ui.Experiment{Name: e.Name, Title: d.Title, Question: d.Question, Setup: d.Setup, Paper: e.Paper}
+	// A link without "hide" shows every series, so it is the list that leaves the secondary one out.
+	summary.Path = "/experiments/" + e.Name
+	if series := e.SecondarySeries(); series != "" {
+		summary.Path += "?hide=" + series
+	}
 	if d.Source != nil {
 		summary.Source = ui.Link{Text: d.Source.Label, URL: d.Source.URL}
 	}
@@ -92,19 +97,22 @@ func acceptedKeys(e *experiment.Experiment) []string {
 	return append([]string{"series", "runs", "seed"}, e.ParamNames()...)
 }
 
+// linkKeys returns the query parameters that a link to an experiment keeps. Only the page's script reads "hide".
+func linkKeys(e *experiment.Experiment) []string { return append(acceptedKeys(e), "hide") }
+
 // parseLink is parse for a page's URL. It ignores unknown parameters, because other sites add their own to links.
 func parseLink(name string, query url.Values) (experiment.Request, error) {
 	e, err := experiment.Named(name)
 	if err != nil {
 		return experiment.Request{}, httpx.ErrNotFound
 	}
-	return parse(name, settingsIn(e, query))
+	return parse(name, only(acceptedKeys(e), query))
 }
 
-// settingsIn returns the part of a query that selects an experiment's runs.
-func settingsIn(e *experiment.Experiment, query url.Values) url.Values {
+// only returns the part of a query that has these keys.
+func only(keys []string, query url.Values) url.Values {
 	settings := url.Values{}
-	for _, key := range acceptedKeys(e) {
+	for _, key := range keys {
 		if value := query.Get(key); value != "" {
 			settings.Set(key, value)
 		}
