@@ -37,7 +37,7 @@ test-times: ## measure how long each file of browser tests takes, so that the pr
 # Aliases for scripts that use other names for these targets.
 .PHONY: sweep-actions sweep-screens sweep-share program raced-program looks bench-page check-modules check-systems test-peers test-replicas
 sweep-actions: ONLY = actions
-sweep-screens: ONLY = legible
+sweep-screens: ONLY = walk
 sweep-share: ONLY = share-sweep
 sweep-actions sweep-screens sweep-share: sweep
 program: build

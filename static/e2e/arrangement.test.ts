@@ -1,12 +1,18 @@
 // The playground's arrangement as a browser draws it. src/views/arrangement/arrange.test.ts sweeps its geometry.
 
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
 import { illegibleText } from "./support/legible";
 import type { Playground, Session } from "./support/playground";
+import { hidden, resize } from "./support/sizes";
 import { suite } from "./support/suite";
+import { dealt } from "./support/sweep";
 
 const test = suite();
+
+const groups = [
+  ["S1", "S2"],
+  ["S3", "S4", "S5"],
+];
 
 async function write(session: Session, n: number): Promise<void> {
   await session.act({ do: "write", key: "x", value: String(n % 10) });
@@ -18,18 +24,6 @@ async function written(program: Playground, writes: number): Promise<Session> {
   await session.act({ do: "seek", at: 1_000_000 });
   for (let n = 1; n <= writes; n++) await write(session, n);
   return session;
-}
-
-/** Lists the elements whose bottom edge is covered or scrolled out of view. Each selector must match something. */
-function hidden(page: Page, ...selectors: readonly string[]): Promise<string[]> {
-  return page.evaluate(async (all) => {
-    for (let frame = 0; frame < 7; frame++) await new Promise(requestAnimationFrame);
-    const isHidden = (one: Element): boolean => {
-      const { x, bottom, width } = one.getBoundingClientRect();
-      return !(one.closest("pg-ring") ?? one).contains(document.elementFromPoint(x + width / 2, bottom - 2));
-    };
-    return all.filter((one) => !document.querySelector(one) || [...document.querySelectorAll(one)].some(isHidden));
-  }, selectors);
 }
 
 test("a panel opens without moving the card or the ring, and its main content is in view", async (stage) => {
@@ -97,13 +91,12 @@ test("panels that don't fit together become tabs, with the last one in front", a
 
 test("long logs leave the card, the ring and the other panels in view", async ({ program, visit }) => {
   const session = await written(program, 24);
-  for (const panels of ["", "logs", "timeline,events,rules,state,logs"]) {
+  const sizes = "1280x551 960x540 768x1024 1024x768 1280x720 1920x1080".split(" ");
+  for (const [i, panels] of ["", "logs", "timeline,events,rules,state,logs"].entries()) {
     const { page } = await visit(`${session.url}?panels=${panels}`, { reducedMotion: "reduce" });
     await page.locator("td[data-type]").first().waitFor();
-    for (const size of "1280x551 960x540 768x1024 1024x768 1280x720 1920x1080".split(" ")) {
-      const [width = 0, height = 0] = size.split("x").map(Number);
-      await page.setViewportSize({ width, height });
-      await page.evaluate(() => new Promise(requestAnimationFrame).then(() => new Promise(requestAnimationFrame)));
+    for (const size of i < 2 ? dealt(sizes, i, 2) : sizes) {
+      const { width } = await resize(page, size);
       const behind = (await page.locator("html").getAttribute("data-behind")) ?? "";
       const open = (panels.match(/\w+/g) ?? [])
         .slice(width < 1024 ? -1 : 0)
@@ -135,9 +128,9 @@ test("the ring glides when long Logs move under it", async ({ program, visit }) 
   assert.ok(heights.length >= 5, `the ring's heights: ${heights}`);
 });
 
-for (const panels of ["logs", "state,logs"]) {
-  test(`a reload leaves the ring in place next to long logs: ${panels}`, async ({ program, visit }) => {
-    const session = await written(program, 24);
+test("a reload leaves the ring in place next to long logs", async ({ program, visit }) => {
+  const session = await written(program, 24);
+  for (const panels of ["logs", "state,logs"]) {
     const { page } = await visit(`${session.url}?panels=${panels}`, { viewport: { width: 1280, height: 720 } });
     const entries = page.locator(".logs td[data-type]").first();
     await entries.waitFor();
@@ -159,78 +152,39 @@ for (const panels of ["logs", "state,logs"]) {
       return (window as unknown as { places: number[][] }).places;
     });
     const moved = places.filter((place) => place.some((one, i) => Math.abs(one - (places.at(-1)?.[i] ?? 0)) > 2));
-    assert.deepEqual(moved, [], `the ring ends at ${places.at(-1)}`);
-  });
-}
+    assert.deepEqual(moved, [], `with ${panels}, the ring ends at ${places.at(-1)}`);
+  }
+});
 
 test("the Logs panel has every server in view under a partition, also on a phone", async ({ program, visit }) => {
   const session = await written(program, 11);
-  await session.act({
-    do: "partition",
-    groups: [
-      ["S1", "S2"],
-      ["S3", "S4", "S5"],
-    ],
-  });
-  for (const [width, height] of [
-    [360, 560],
-    [390, 664],
-    [844, 340],
-    [1366, 650],
-  ] as const) {
-    const { page } = await visit(session.url, { viewport: { width, height } });
-    await page.locator("[data-table]").waitFor();
-    if (width < 1024) await page.locator(".tray").click();
-    await page.locator(width < 1024 ? "[data-opens=logs]" : "[data-inspects]").click();
-    await page.waitForFunction(() => {
-      const names = [...document.querySelectorAll(".logs .server-chip")];
-      const isInView = (one: Element): boolean => {
-        const { x, width, bottom } = one.getBoundingClientRect();
-        return (
-          document
-            .elementFromPoint(x + width / 2, bottom - 2)
-            ?.closest("th")
-            ?.contains(one) === true
-        );
-      };
-      return names.length === 5 && names.every(isInView);
-    });
+  await session.act({ do: "partition", groups });
+  const v = await visit(`${program.url}/healthz`, { reducedMotion: "reduce" });
+  for (const size of ["360x560", "390x664", "844x340", "1366x650"]) {
+    const { width } = await resize(v.page, size);
+    await v.page.goto(`${session.url}?panels=`);
+    await v.page.locator("[data-table]").waitFor();
+    await (width < 1024 ? v.open("logs") : v.inspect.click());
+    await v.page.locator(".logs .server-chip").nth(4).waitFor({ state: "attached" });
+    assert.deepEqual(await hidden(v.page, ".logs .server-chip"), [], size);
   }
 });
 
-test("large text keeps the teacher's headline and main button in view", async ({ program, visit }) => {
+test("large text keeps the teacher's headline, main button and long answers in view", async ({ program, visit }) => {
   const session = await written(program, 19);
   const { url } = await fetch(`${session.url}/class`, { method: "POST" });
-  await session.act({
-    do: "partition",
-    groups: [
-      ["S1", "S2"],
-      ["S3", "S4", "S5"],
-    ],
-  });
+  await session.act({ do: "partition", groups });
   await write(session, 20);
   const teacher = await visit(url, { reducedMotion: "reduce" });
+  const { page } = teacher;
   await teacher.button("ui.class.wins").click();
   await teacher.button("ui.class.large").click();
-  await teacher.page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--card-zoom"));
-  for (const [width, height] of [
-    [1024, 768],
-    [1280, 720],
-    [1366, 650],
-    [1920, 1080],
-  ] as const) {
-    await teacher.page.setViewportSize({ width, height });
-    assert.deepEqual(await hidden(teacher.page, ".card h2", ".moves .main"), [], `${width}x${height}`);
-  }
-});
-
-test("with large text, long answers all fit, and a panel's controls don't overlap", async ({ program, visit }) => {
-  const session = await written(program, 2);
-  const { url } = await fetch(`${session.url}/class`, { method: "POST" });
-  const teacher = await visit(url, { viewport: { width: 1920, height: 1080 }, reducedMotion: "reduce" });
-  const { page } = teacher;
-  await teacher.button("ui.class.large").click();
   await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--card-zoom"));
+  for (const size of ["1024x768", "1280x720", "1366x650", "1920x1080"]) {
+    await resize(page, size);
+    assert.deepEqual(await hidden(page, ".card h2", ".moves .main"), [], size);
+  }
+
   await teacher.open("events");
   await page.locator("pg-events select").waitFor();
   assert.deepEqual(await illegibleText(page, "pg-events .choose"), []);

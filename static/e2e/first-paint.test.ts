@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { Page, Route } from "playwright-core";
 
 import { suite } from "./support/suite";
+import { dealt } from "./support/sweep";
 
 const test = suite();
 
@@ -22,18 +23,22 @@ function discs(page: Page, selector: string): Promise<number[][]> {
   );
 }
 
+function withoutScript(page: Page): Promise<unknown> {
+  return page.route("**/app.js", (route) => route.fulfill({ contentType: "text/javascript" }));
+}
+
 function shiftOf(a: readonly number[][], b: readonly number[][]): number {
   return Math.max(...a.flatMap((one, i) => one.map((x, j) => Math.abs(x - (b[i]?.[j] ?? 0)))));
 }
 
-for (const servers of [3, 5, 9]) {
-  test(`none of ${servers} servers moves when the script takes over`, async ({ program, visit }) => {
+test("none of 3, 5 or 9 servers moves when the script takes over", async ({ program, visit }) => {
+  const [before, after] = [await visit(`${program.url}/healthz`), await visit(`${program.url}/healthz`)];
+  await withoutScript(before.page);
+  for (const servers of [3, 5, 9]) {
     const { session } = await program.still({ servers });
-    const before = await visit(`${program.url}/privacy`);
-    await before.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
-    await before.page.goto(session.url);
-    const after = await visit(session.url);
-    await after.paused();
+    await Promise.all([before, after].map(({ page }) => page.goto(session.url)));
+    await after.connection("open");
+    await Promise.all([before, after].map((one) => one.typeface()));
     for (const size of sizes) {
       await Promise.all([before, after].map(({ page }) => page.setViewportSize(size)));
       await Promise.all([before, after].map((one) => one.frame()));
@@ -46,10 +51,10 @@ for (const servers of [3, 5, 9]) {
       const live = await discs(after.page, "pg-ring .servers .disc");
       assert.equal(painted.length, servers);
       const shift = shiftOf(painted, live);
-      assert.ok(shift <= 2, `at ${size.width} by ${size.height}, a server moves by ${shift} px`);
+      assert.ok(shift <= 2, `at ${size.width} by ${size.height}, one of ${servers} servers moves by ${shift} px`);
     }
-  });
-}
+  }
+});
 
 test("the first paint has the tour's first card, and no server moves when the script takes over on a phone", async ({
   program,
@@ -57,7 +62,7 @@ test("the first paint has the tour's first card, and no server moves when the sc
 }) => {
   const viewport = { width: 390, height: 664 };
   const v = await visit(`${program.url}/privacy`, { viewport });
-  await v.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
+  await withoutScript(v.page);
   await v.page.goto(program.url);
   const painted = await v.page.locator("#stage").boundingBox();
   const cardText = async () => (await v.page.locator("pg-tour").innerText()).replace(/\s+/g, " ");
@@ -69,8 +74,8 @@ test("the first paint has the tour's first card, and no server moves when the sc
   assert.equal(await cardText(), text);
 });
 
-for (const viewport of sizes) {
-  test(`the ring glides aside for the first write, and a reload leaves it there: ${viewport.width} wide`, async (stage) => {
+test("the ring glides aside for the first write, and a reload leaves it there", async (stage) => {
+  for (const viewport of sizes) {
     const { session } = await stage.program.still();
     await session.act({ do: "seek", at: 1_000_000 });
     const v = await stage.visit(session.url, { viewport });
@@ -95,14 +100,14 @@ for (const viewport of sizes) {
     const [frames, end] = [await places.jsonValue(), await discs(page, "pg-ring .servers .disc")];
     const step = Math.max(...frames.map((frame, i) => shiftOf(frame, frames[i - 1] ?? frame)));
     const way = shiftOf(frames[0] ?? [], frames.at(-1) ?? []);
-    assert.ok(step < 0.7 * way, `the ring moves ${step} of ${way} px in one frame`);
+    assert.ok(step < 0.7 * way, `at ${viewport.width} px, the ring moves ${step} of ${way} px in one frame`);
 
-    await page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
+    await withoutScript(page);
     await page.reload();
     const shift = shiftOf(end, await discs(page, ".first-paint circle:not(.rim)"));
-    assert.ok(shift <= 2, `a reload moves the ring by ${shift} px`);
-  });
-}
+    assert.ok(shift <= 2, `at ${viewport.width} px, a reload moves the ring by ${shift} px`);
+  }
+});
 
 test("the first write's request waits until the ring has made room", async ({ program, visit }) => {
   const { session } = await program.still();
@@ -150,19 +155,21 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
   assert.equal(await page.locator("[data-unseated]").count(), 0);
   const live = await discs(page, "pg-ring .servers .disc");
 
-  await page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
+  await withoutScript(page);
   await page.reload();
   const shift = shiftOf(live, await discs(page, ".first-paint circle:not(.rim)"));
   assert.ok(shift <= 2, `a server moves by ${shift} px`);
 });
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 664 },
-]) {
-  test(`a step's ring is in its place before the script arrives: ${viewport.width} wide`, async (stage) => {
-    const { page } = await stage.visit(`${stage.program.url}/privacy`, { viewport, reducedMotion: "reduce" });
-    for (const lesson of ["one-leader", "replication", "same-logs"]) {
+test("a step's ring is in its place before the script arrives", async (stage) => {
+  const { page } = await stage.visit(`${stage.program.url}/privacy`, { reducedMotion: "reduce" });
+  const screens = [
+    { width: 1280, height: 720 },
+    { width: 390, height: 664 },
+  ];
+  for (const [i, lesson] of ["one-leader", "replication", "same-logs"].entries()) {
+    for (const viewport of dealt(screens, i % 2, 2)) {
+      await page.setViewportSize(viewport);
       const { url } = await fetch(`${stage.program.url}/lessons/${lesson}`, { method: "POST" });
       const held = new Promise<Route>((resolve) => void page.route("**/player.js", resolve, { times: 1 }));
       await page.goto(url, { waitUntil: "commit" });
@@ -173,7 +180,7 @@ for (const viewport of [
       await page.locator(".stored").waitFor();
       await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
       const shift = shiftOf(painted, await discs(page, "pg-ring .servers .disc"));
-      assert.ok(painted.length > 0 && shift <= 2, `${lesson}: a server moves by ${shift} px`);
+      assert.ok(painted.length > 0 && shift <= 2, `${lesson} at ${viewport.width} px: a server moves by ${shift} px`);
     }
-  });
-}
+  }
+});

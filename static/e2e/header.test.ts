@@ -1,105 +1,37 @@
+// walk.test.ts checks that every page has the same header.
+
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
 import { illegibleText } from "./support/legible";
+import { headerRow } from "./support/page-checks";
 import { suite } from "./support/suite";
 
 const test = suite();
 
-const pages = [
-  "/",
-  "/lessons",
-  "/practice",
-  "/tools",
-  "/search",
-  "/teaching",
-  "/lessons/election#text",
-  "/glossary",
-  "/systems",
-  "/trace",
-  "/class",
-];
-
-/** row measures the header's visible links and its menu button, leaving out the page's own tools. */
-async function row(page: Page): Promise<readonly { name: string; x: number; width: number; height: number }[]> {
-  return page.locator(".bar :is(.home, nav a, [hreflang], summary):visible").evaluateAll((all) =>
-    all.map((one) => {
-      const { right, width, height } = one.getBoundingClientRect();
-      return { name: one.getAttribute("aria-label") ?? one.textContent?.trim() ?? "", x: right, width, height };
-    }),
-  );
-}
-
-for (const [lang, width, height] of [
-  ["en", 1440, 900],
-  ["en", 360, 640],
-  ["zh", 360, 640],
-] as const) {
-  test(`every page has the same one-row header (${lang}, ${width})`, async ({ program, visit }) => {
-    const { page } = await visit(`${program.url}/glossary?lang=${lang}`, { viewport: { width, height } });
-    const names = (await row(page)).map(({ name }) => name);
-    assert.deepEqual(
-      await page.locator(".bar nav a").allInnerTexts(),
-      ["ui.nav.playground", "ui.nav.learn", "ui.nav.practice", "ui.nav.tools", "ui.teaching"].map((key) =>
-        words(key, {}, lang),
-      ),
-    );
-    for (const path of pages) {
-      await page.goto(program.url + path);
-      const targets = await row(page);
-      assert.deepEqual(
-        targets.map(({ name }) => name),
-        names,
-        path,
-      );
-      assert.deepEqual(
-        targets.filter((one) => one.width < 44 || one.height < 44 || one.x > width),
-        [],
-        path,
-      );
-      assert.equal((await page.locator(".bar").boundingBox())?.height, 48, path);
-    }
-  });
-}
-
-for (const lang of ["en", "zh"]) {
-  test(`five tabs fit a phone of 312 px (${lang})`, async ({ program, visit }) => {
-    const { page } = await visit(`${program.url}/tools?lang=${lang}`, { viewport: { width: 312, height: 640 } });
-    const targets = await row(page);
-    assert.equal(targets.length, 7);
-    assert.deepEqual(
-      targets.filter((one) => one.width < 36 || one.x > 312),
-      [],
-    );
-    assert.deepEqual(await illegibleText(page), []);
-  });
-}
-
-test("pages of text have their titles in the same place and size", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/tools`);
-  const looks = new Map<string, string>();
-  const more = [
-    "/review",
-    "/experiments",
-    "/practice/teaching",
-    "/privacy",
-    "/licences",
-    "/open",
-    "/story",
-    "/assignments",
-  ];
-  for (const path of [...pages.slice(1).filter((path) => !path.includes("#")), ...more]) {
-    await page.goto(program.url + path);
-    const look = await page.locator("h1:visible").evaluate((title) => {
-      const { x, y } = title.getBoundingClientRect();
-      return `${x} ${y} ${getComputedStyle(title).fontSize}`;
+test("five tabs fit a phone of 312 px, and the site's name is whole or left out at any width", async (stage) => {
+  const v = await stage.still();
+  const { page } = v;
+  for (const width of [1024, 960, 900, 825, 700, 600, 540, 480, 430, 360]) {
+    await page.setViewportSize({ width, height: 800 });
+    const fits = await page.locator(".bar b").evaluate((name) => {
+      return name.scrollWidth <= name.clientWidth + 1 && document.documentElement.scrollWidth <= innerWidth;
     });
-    looks.set(look, `${looks.get(look) ?? ""} ${path}`);
+    assert.ok(fits, `the name doesn't fit a window ${width} px wide`);
   }
-  assert.equal(looks.size, 1, JSON.stringify([...looks]));
+  await page.setViewportSize({ width: 312, height: 640 });
+  for (const lang of ["en", "zh"]) {
+    await page.goto(`${stage.program.url}/tools?lang=${lang}`);
+    await v.typeface();
+    assert.deepEqual(await illegibleText(page), [], lang);
+    const targets = await headerRow(page);
+    assert.equal(targets.filter((one) => one.width >= 36 && one.right <= 312).length, 7, JSON.stringify(targets));
+    assert.equal(targets.length, 7);
+  }
 });
 
-test("the menu closes on Escape, on a click elsewhere and on a choice", async ({ still }) => {
+test("the menu closes on Escape, on a click elsewhere and on a choice, and its theme is remembered", async ({
+  still,
+}) => {
   const v = await still();
   const closed = v.page.locator(".site-menu:not([open])");
   await v.siteMenu();
@@ -113,10 +45,14 @@ test("the menu closes on Escape, on a click elsewhere and on a choice", async ({
   await v.dialog.waitFor();
   await v.leave();
   assert.ok(await v.page.evaluate(() => document.activeElement?.matches(".site-menu summary")));
-});
 
-test("without JavaScript a phone reaches the glossary through the menu", async ({ program, visit }) => {
-  const v = await visit(`${program.url}/lessons`, { javaScriptEnabled: false, viewport: { width: 360, height: 640 } });
-  await (await v.siteMenu()).getByRole("link", { name: words("ui.glossary") }).click();
-  await v.page.waitForURL("**/glossary");
+  const background = (): Promise<string> => v.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const light = await background();
+  const theme = (await v.siteMenu()).locator(".theme");
+  while ((await v.page.locator("html").getAttribute("data-theme")) !== "dark") await theme.click();
+  const dark = await background();
+  assert.notEqual(dark, light, "the theme changes the background");
+  await v.page.reload();
+  assert.equal(await v.page.locator("html").getAttribute("data-theme"), "dark");
+  assert.equal(await background(), dark, "the theme is remembered");
 });

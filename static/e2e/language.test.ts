@@ -38,7 +38,7 @@ test("switching the language keeps the session, the moment looked at, the select
 
 test("switching the language keeps a moment of the past that only this page looks at, and what is told of it", async ({ still }) => {
   const v = await still({}, { readOnly: true, panels: ["events"] });
-  await v.elect();
+  const { server } = await v.elect();
   const present = await v.now();
   await v.press("ArrowLeft", "ArrowLeft", "ArrowLeft");
   await v.page.locator("html[data-looking]").waitFor();
@@ -51,14 +51,7 @@ test("switching the language keeps a moment of the past that only this page look
   const told = (await v.page.locator("pg-narration .sentence").innerText()).trim();
   assert.notEqual(told, words("ui.narration.start", {}, "zh"));
   assert.match(told, /\p{Script=Han}/u);
-});
-
-test("the sentence of the moment is there in the other language too", async ({ still }) => {
-  const v = await still({}, { panels: ["events"] });
-  const { server } = await v.elect();
-  await v.page.locator("pg-narration .sentence").filter({ hasText: server }).waitFor();
-  await v.page.getByRole("link", { name: "中文" }).click();
-  await v.page.locator('html[lang="zh-Hans"]').waitFor();
+  await v.page.goto(`${v.page.url().replace(/[?#].*/, "")}?lang=zh&panels=events`);
   await v.page.locator("pg-narration .sentence").filter({ hasText: `${server} 当选任期 1 的领导者（leader）：得票 3/5` }).waitFor();
 });
 

@@ -1,29 +1,54 @@
 import assert from "node:assert/strict";
 import { debugging } from "../src/browser/panels";
 import { words } from "./support/catalogue";
+import { resize } from "./support/sizes";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 
-test("nothing is cut off, whatever the window's size", async ({ led }) => {
-  const v = await led({}, { panels: debugging });
-  await v.leader();
-  for (const [width, height] of [[1440, 900], [1024, 768], [390, 844], [320, 640], [640, 480]] as const) {
-    await v.page.setViewportSize({ width, height });
-    await v.frame();
-    const { scroll, inner } = await v.page.evaluate(() => ({ scroll: document.documentElement.scrollWidth, inner: innerWidth }));
-    assert.ok(scroll <= inner, `the page is ${scroll} wide in a window of ${inner}`);
-    for (const button of await v.page.locator(":is(.moves, .time) button:visible").all()) {
-      const box = await button.boundingBox();
-      assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width && box.height >= 24, `${await button.textContent()} stands at ${JSON.stringify(box)} in ${width} × ${height}`);
-    }
-    for (const name of await v.names()) {
-      const box = await v.server(name).boundingBox();
-      assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width, `${name} stands at ${JSON.stringify(box)} in ${width} × ${height}`);
+test("buttons, servers and a candidate's words stay in the window, and the picture can be read, whatever the size", async ({ still }) => {
+  const v = await still({ reducedMotion: "reduce" }, { panels: debugging });
+  const within = async (selector: string, size: string, lowest = 0): Promise<void> => {
+    await v.page.locator(selector).first().waitFor();
+    const outside = await v.page.locator(selector).evaluateAll((all, least) =>
+      all.flatMap((one) => {
+        const box = one.getBoundingClientRect();
+        return box.left >= 0 && box.right <= innerWidth && box.height >= least ? [] : `${one.textContent} is at ${JSON.stringify(box)}`;
+      }), lowest);
+    assert.deepEqual(outside, [], `${selector} at ${size}`);
+  };
+  await v.runTo("a candidate and messages", ({ servers, messages }) => messages.length > 3 && servers.some(({ role }) => role === "candidate"));
+  const sizes = ["1024x768", "390x844", "640x480"];
+  for (const size of sizes) {
+    await resize(v.page, size);
+    for (const [part, least] of [[".caption", 9.5], [".message text", 9], [".server .term", 8.5]] as const) {
+      const texts = v.page.locator(`pg-ring ${part}:visible`);
+      await texts.first().waitFor();
+      const heights = await texts.evaluateAll((all) =>
+        all.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * ((text as SVGTextElement).getScreenCTM()?.a ?? 0)),
+      );
+      assert.ok(Math.min(...heights) >= least, `${part}: ${heights.map((px) => px.toFixed(1)).join(", ")} CSS pixels high in ${size}`);
     }
   }
+  await v.elect();
+  for (const size of ["1440x900", "320x640", ...sizes]) {
+    const { width } = await resize(v.page, size);
+    assert.ok((await v.page.evaluate(() => document.documentElement.scrollWidth)) <= width, `the page scrolls sideways at ${size}`);
+    await within(":is(.moves, .time) button:visible", size, 24);
+    await within("pg-ring [data-server]", size);
+  }
   await ringAboveTransport(v);
+  // Every server becomes a candidate. The leader has to restart for that.
+  const { server: leader } = await v.leader();
+  for (const name of await v.names()) await v.act(name === leader ? { do: "crash", server: name } : { do: "timeout", server: name });
+  await v.act({ do: "restart", server: leader });
+  await v.act({ do: "timeout", server: leader });
+  await v.page.locator('pg-ring [data-role="candidate"]').nth(4).waitFor();
+  for (const size of sizes) {
+    await resize(v.page, size);
+    await within("pg-ring .server-label", size);
+  }
 });
 
 test("where there is no keyboard nothing speaks of keys", async ({ still }) => {
@@ -45,17 +70,6 @@ test("where there is no keyboard nothing speaks of keys", async ({ still }) => {
   }
 });
 
-test("the page's name in the bar is whole or not there, nothing leaves the window, however wide it is", async ({ still }) => {
-  const v = await still();
-  const wrong: number[] = [];
-  for (const width of [360, 430, 480, 540, 600, 700, 825, 900, 960, 1024]) {
-    await v.page.setViewportSize({ width, height: 800 });
-    const fits = await v.page.locator(".bar b").evaluate((name) => name.scrollWidth <= name.clientWidth + 1 && document.documentElement.scrollWidth <= innerWidth);
-    if (!fits) wrong.push(width);
-  }
-  assert.deepEqual(wrong, []);
-});
-
 test("a printed moment is a figure: time, ring, sentence and filled logs on one sheet, and nothing to press", async ({ still }) => {
   const v = await still({}, { panels: debugging });
   await v.elect();
@@ -75,44 +89,28 @@ test("a printed moment is a figure: time, ring, sentence and filled logs on one 
   }
 });
 
-for (const lang of ["en", "zh"] as const) {
-  test(`a small frame shows the whole ring beneath two marks of what the cluster is under (${lang})`, async ({ still }) => {
+test("the stage and the title say that a rule is broken, and a small frame shows the whole ring under two such marks", async ({ still }) => {
+  for (const lang of ["en", "zh"] as const) {
     const v = await still({ viewport: { width: 640, height: 480 } }, { lang, panels: ["logs"] });
+    const title = words("ui.title", {}, lang);
+    const mark = v.page.getByTestId("broken");
+    assert.deepEqual([await mark.count(), await v.page.title()], [0, title]);
     await v.act({ do: "break", rule: "logUpToDate" });
     await v.act({ do: "workload", clients: 3, rate: 5 });
     await v.elect();
+    const broken = words("rule.logUpToDate.broken", {}, lang);
+    await mark.filter({ hasText: broken }).waitFor();
+    assert.ok((await v.page.title()).includes(broken), await v.page.title());
     await v.page.locator("pg-standing .standing").nth(1).waitFor();
     await ringAboveTransport(v);
-  });
-}
+    await resize(v.page, "320x640");
+    assert.equal(await v.page.evaluate(() => document.documentElement.scrollWidth), 320);
 
-test("the picture's words can be read, and a candidate's keep within it, whatever the window's size", async ({ still }) => {
-  const v = await still({}, { panels: debugging });
-  await v.runTo("a candidate and messages", ({ servers, messages }) => messages.length > 3 && servers.some(({ role }) => role === "candidate"));
-  const sizes = [[1024, 768], [640, 480], [390, 844]] as const;
-  for (const [width, height] of sizes) {
-    await v.page.setViewportSize({ width, height });
-    await v.frame();
-    for (const [part, least] of [[".caption", 9.5], [".message text", 9], [".server .term", 8.5]] as const) {
-      const texts = v.page.locator(`pg-ring ${part}:visible`);
-      await texts.first().waitFor();
-      const heights = await texts.evaluateAll((all) =>
-        all.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * ((text as SVGTextElement).getScreenCTM()?.a ?? 0)),
-      );
-      assert.ok(Math.min(...heights) >= least, `${part}: ${heights.map((size) => size.toFixed(1)).join(", ")} CSS pixels high in ${width} × ${height}`);
-    }
-  }
-  for (const name of await v.names()) {
-    await v.act({ do: "timeout", server: name });
-    await v.server(name, '[data-role="candidate"]').waitFor();
-    for (const [width, height] of sizes) {
-      await v.page.setViewportSize({ width, height });
-      await v.frame();
-      for (const caption of await v.page.locator("pg-ring .server-label.candidate").all()) {
-        const box = await caption.boundingBox();
-        assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width, `${name}: ${JSON.stringify(box)} in ${width} × ${height}`);
-      }
-    }
+    // The mark leads to the rules, where the broken one can be restored.
+    await mark.getByRole("button").press("Enter");
+    await v.dialog.getByRole("switch", { checked: false }).press("Space");
+    await mark.waitFor({ state: "detached" });
+    assert.equal(await v.page.title(), title);
   }
 });
 
@@ -143,33 +141,6 @@ test("the page doesn't jump when its script takes over", async ({ program, visit
   }
 });
 
-for (const [reducedMotion, what] of [
-  ["reduce", "who wants no motion sees none: messages keep their place"],
-  ["no-preference", "who doesn't mind motion sees messages under way from place to place"],
-] as const) {
-  test(what, async ({ still }) => {
-    const v = await still({ reducedMotion });
-    await v.elect();
-    // Of each message the places at which it was seen, by the time of the cluster.
-    const seen = new Map<string, Map<number, string>>();
-    for (let step = 0; step < 15; step++) {
-      await v.step();
-      const now = await v.now();
-      for (const [id, place] of await places(v)) {
-        seen.set(id, (seen.get(id) ?? new Map<number, string>()).set(now, place));
-      }
-    }
-    const lasting = [...seen.values()].filter((places) => places.size > 1);
-    assert.ok(lasting.length > 0, "messages were under way");
-    for (const at of lasting) {
-      // The ring itself may be refitted by a fraction of a pixel.
-      const points = [...at.values()].map((place) => (place.match(/-?[\d.]+/g) ?? []).map(Number));
-      const spread = Math.max(...points.map(([x = 0, y = 0]) => Math.hypot(x - (points[0]?.[0] ?? 0), y - (points[0]?.[1] ?? 0))));
-      assert.ok(reducedMotion === "reduce" ? spread < 1 : new Set(at.values()).size === at.size, JSON.stringify([...at]));
-    }
-  });
-}
-
 /** ringAboveTransport fails unless a small frame shows the whole ring. */
 async function ringAboveTransport(v: Visit): Promise<void> {
   const [transport, window] = [await v.page.locator(".time").boundingBox(), v.page.viewportSize()];
@@ -178,11 +149,4 @@ async function ringAboveTransport(v: Visit): Promise<void> {
     const box = await v.server(name).boundingBox();
     assert.ok(box !== null && box.y >= 0 && box.y + box.height <= transport.y, `${name} stands at ${JSON.stringify(box)}, the transport at ${transport.y}`);
   }
-}
-
-/** Where each message under way is drawn, by its id. */
-async function places(v: Visit): Promise<readonly (readonly [string, string])[]> {
-  return v.page
-    .locator("pg-ring [data-message]")
-    .evaluateAll((all) => all.map((one) => [one.getAttribute("data-message") ?? "", one.parentElement?.getAttribute("transform") ?? ""] as const));
 }

@@ -12,24 +12,22 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-type Theme = { readonly colorScheme: "light" | "dark" };
-
 /** What is compared, as a page or within one. */
 type Scene = { readonly v: Visit; readonly frame: Frame; readonly servers: number };
 
-const scenes: Readonly<Record<string, (stage: Stage, theme: Theme) => Promise<Scene>>> = {
-  "the page": async ({ still }, theme) => {
-    const v = await still(theme, { panels: debugging });
+const scenes: Readonly<Record<string, (stage: Stage) => Promise<Scene>>> = {
+  "the page": async ({ still }) => {
+    const v = await still({}, { panels: debugging });
     return { v, frame: v.page.mainFrame(), servers: 5 };
   },
-  "a lesson": async ({ program, visit }, theme) => {
-    const v = await visit(`${program.url}/lessons/election#text`, theme);
+  "a lesson": async ({ program, visit }) => {
+    const v = await visit(`${program.url}/lessons/election#text`);
     await v.button("ui.lessons.begin").first().click();
     return { v, frame: v.page.mainFrame(), servers: 3 };
   },
-  "an embed": async ({ program, visit }, theme) => {
+  "an embed": async ({ program, visit }) => {
     const embed = `<iframe title="A cluster" src="${program.url}/embed?servers=3&seed=7&paused=1" width="800" height="600"></iframe>`;
-    const v = await coursePage(embed, async (url) => visit(url, theme));
+    const v = await coursePage(embed, visit);
     v.watch.expect(new RegExp(`request to another host: (http|ws)://${new URL(program.url).host}/`));
     const frame = await (await v.page.locator("iframe").elementHandle())?.contentFrame();
     assert.ok(frame);
@@ -39,17 +37,19 @@ const scenes: Readonly<Record<string, (stage: Stage, theme: Theme) => Promise<Sc
 };
 
 for (const [name, scene] of Object.entries(scenes)) {
-  for (const colorScheme of ["light", "dark"] as const) {
-    test(`without the newest CSS ${name} can be read, and its controls are where they were (${colorScheme})`, async (stage) => {
-      const { v, frame, servers } = await scene(stage, { colorScheme });
-      const newest = await found(v, frame);
-      await age(v.context);
-      await frame.goto(frame.url());
-      const older = await found(v, frame);
+  test(`without the newest CSS ${name} can be read in both themes, and its controls are where they were`, async (stage) => {
+    const { v, frame, servers } = await scene(stage);
+    const newest = await found(v, frame);
+    await age(v.context);
+    await frame.goto(frame.url());
+    const older = await found(v, frame);
+    for (const [i, [when, there]] of newest.entries()) inPlace(older[i]?.[1] ?? [], there, when);
+    for (const colorScheme of ["dark", "light"] as const) {
+      await v.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+      await frame.waitForFunction((wanted) => matchMedia(`(prefers-color-scheme: ${wanted})`).matches && document.getAnimations().length === 0, colorScheme);
       readable(await frame.evaluate(painted), servers);
-      for (const [i, [when, there]] of newest.entries()) inPlace(older[i]?.[1] ?? [], there, when);
-    });
-  }
+    }
+  });
 }
 
 /** found gives the places of the controls with a server's menu, without, and with a dialog. */

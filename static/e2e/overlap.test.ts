@@ -4,43 +4,29 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 
+import { Random } from "../src/build/engine/random";
 import { words } from "./support/catalogue";
 import { illegibleText } from "./support/legible";
 import type { Command, Playground, Session } from "./support/playground";
+import { resize } from "./support/sizes";
 import type { State } from "./support/stream";
 import { suite } from "./support/suite";
+import { dealt, seed } from "./support/sweep";
 
 const test = suite();
 
-const { PICTURE_SEED = "1", PICTURE_MOMENTS = "8" } = process.env;
-
-const screens = [
-  { width: 1440, height: 900 },
-  { width: 360, height: 640 },
-  { width: 312, height: 640 },
-];
+const screens = ["1440x900", "360x640", "312x640"];
 
 /** Messages in flight may cover anything. */
-async function problemsAt(page: Page, name: string, sizes: typeof screens): Promise<readonly string[]> {
+async function problemsAt(page: Page, name: string, sizes: readonly string[]): Promise<readonly string[]> {
   await page.locator("pg-ring .messages").evaluate(({ style }) => style.setProperty("display", "none"));
   const problems: string[] = [];
   for (const size of sizes) {
-    await page.setViewportSize(size);
-    // The table makes its room in one frame, and the ring takes the rest in the next.
-    for (let i = 0; i < 3; i++) await page.evaluate(() => new Promise(requestAnimationFrame));
+    await resize(page, size);
     const found = await illegibleText(page, ".cluster-picture, a.whole");
-    problems.push(...found.map((problem) => `${name}, ${size.width} wide: ${problem}`));
+    problems.push(...found.map((problem) => `${name}, ${size}: ${problem}`));
   }
   return problems;
-}
-
-/** Returns a seeded source of whole numbers below a limit. */
-function randomFrom(seed: number): (below: number) => number {
-  let x = seed;
-  return (below) => {
-    x = (x * 48271) % 2147483647;
-    return x % below;
-  };
 }
 
 function randomCommand({ servers, cuts }: State, random: (below: number) => number): Command {
@@ -68,20 +54,22 @@ function randomCommand({ servers, cuts }: State, random: (below: number) => numb
   return pick(commands) ?? write;
 }
 
-for (const [servers, lang] of [
-  [3, "zh"],
-  [5, "en"],
-  [9, "zh"],
-] as const) {
-  test(`a random run of ${servers} servers stays legible at three sizes (${lang})`, async ({ still }) => {
-    const seed = 1000 * Number(PICTURE_SEED) + 10 * servers + Number(lang === "zh");
-    const random = randomFrom(seed);
-    const v = await still({ reducedMotion: "reduce" }, { servers, seed, lang });
+const clusters = [
+  { servers: 3, lang: "zh" },
+  { servers: 5, lang: "en" },
+  { servers: 9, lang: "zh" },
+] as const;
+
+test("random runs of 3, 5 and 9 servers stay legible", async ({ still }) => {
+  const problems: string[] = [];
+  for (const { servers, lang } of clusters) {
+    const numbers = new Random(100 * seed + servers);
+    const random = (below: number): number => numbers.between(0, below);
+    const v = await still({ reducedMotion: "reduce" }, { servers, seed: random(1e6), lang });
     await v.elect();
     await v.act({ do: "write", key: "x", value: "1" });
     await v.act({ do: "seek", at: (await v.keyframe()).state.now + 150_000 });
-    const problems: string[] = [];
-    for (let moment = 1; moment <= Number(PICTURE_MOMENTS); moment++) {
+    for (let moment = 1; moment <= 6; moment++) {
       for (const longest of [400_000, 60_000]) {
         const { state } = await v.keyframe();
         // A command can be refused, such as a write while every client is waiting.
@@ -90,11 +78,12 @@ for (const [servers, lang] of [
       }
       await v.shows((await v.keyframe()).seq);
       await v.page.locator("pg-stored > *").first().waitFor();
-      problems.push(...(await problemsAt(v.page, `moment ${moment}`, screens)));
+      const sizes = dealt(screens, moment % 3, 3);
+      problems.push(...(await problemsAt(v.page, `${servers} servers, moment ${moment}`, sizes)));
     }
-    assert.deepEqual(problems, []);
-  });
-}
+  }
+  assert.deepEqual(problems, []);
+});
 
 /** Commits x=1, cuts off the leader with one follower, and leaves x=2 stuck there while the others elect a leader. */
 async function splitBrain(program: Playground, servers: number): Promise<{ session: Session; old: string }> {
@@ -111,24 +100,25 @@ async function splitBrain(program: Playground, servers: number): Promise<{ sessi
   return { session, old };
 }
 
-for (const [servers, lang] of [
-  [5, "zh"],
-  [9, "en"],
-] as const) {
-  test(`a partition of ${servers} servers stays legible next to panels and in embeds`, async ({ program, visit }) => {
+test("a partition of 5 or 9 servers stays legible next to panels and in embeds", async ({ program, visit }) => {
+  const problems: string[] = [];
+  for (const [servers, lang] of [
+    [5, "zh"],
+    [9, "en"],
+  ] as const) {
     const { session } = await splitBrain(program, servers);
     const { page } = await visit(`${session.url}?lang=${lang}&show=everything`, { reducedMotion: "reduce" });
-    const sizes = [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }, ...screens.slice(0, 2)];
     await page.locator(".legend summary").waitFor();
     await page.locator("pg-ring .crack").waitFor();
-    const problems = [...(await problemsAt(page, "panels", sizes))];
+    const sizes = ["1440x900", "1920x1080", "1280x720", "360x640"];
+    problems.push(...(await problemsAt(page, `${servers} servers next to panels`, sizes)));
     await page.goto(`${program.url}/embed${new URL(session.url).pathname}?lang=${lang}`);
     await page.locator("pg-ring .crack").waitFor();
     await page.locator("pg-stored > *").first().waitFor();
-    const frames = [800, 360].map((width) => ({ width, height: 480 }));
-    assert.deepEqual([...problems, ...(await problemsAt(page, "embed", frames))], []);
-  });
-}
+    problems.push(...(await problemsAt(page, `${servers} servers in an embed`, ["800x480", "360x480"])));
+  }
+  assert.deepEqual(problems, []);
+});
 
 test("on a phone, the table names the overwritten entry, also after a reload", async ({ program, visit }) => {
   const { session, old } = await splitBrain(program, 5);

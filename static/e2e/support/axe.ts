@@ -44,13 +44,19 @@ export async function noViolations(page: Page, when: string): Promise<void> {
 
 /** noViolationsInBothThemes does so in the theme in which the page is, and looks at its colours in the other one. */
 export async function noViolationsInBothThemes(page: Page, when: string): Promise<void> {
+  assert.deepEqual(await violationsInBothThemes(page), [], `violations ${when}`);
+}
+
+/** Lists the violations, each with its theme. */
+export async function violationsInBothThemes(page: Page): Promise<readonly string[]> {
   const dark = await page.evaluate(() => matchMedia("(prefers-color-scheme: dark)").matches);
   const [now, other] = dark ? (["dark", "light"] as const) : (["light", "dark"] as const);
   await inTheme(page, now);
-  assert.deepEqual(await violations(page), [], `violations ${when} (${now})`);
+  const found = (await violations(page)).map((one) => `(${now}) ${one}`);
   await inTheme(page, other);
-  assert.deepEqual(await violations(page, true), [], `violations ${when} (${other})`);
+  found.push(...(await violations(page, true)).map((one) => `(${other}) ${one}`));
   await inTheme(page, now);
+  return found;
 }
 
 /** inTheme has the page light or dark, at once. */

@@ -1,5 +1,5 @@
 // What no page of this run has shown before. Two elements are alike if they are of one kind, in one state, of one colour
-// and size of text, and so is all that they stand within: whatever the numbers and words in them, axe finds the same.
+// and size of text, and stand within the same kinds and colours: whatever the numbers and words in them, axe finds the same.
 
 import { createHash } from "node:crypto";
 import { appendFile, mkdir, readFile } from "node:fs/promises";
@@ -28,17 +28,17 @@ export async function isNewKind(page: Page): Promise<boolean> {
   return areNew([...new Set(parts)].map((part) => `part: ${name} ${part}`));
 }
 
-/** isNewPage tells whether no test has been at such a page before, whatever it did there. */
+/** isNewPage tells whether no test has been at such a page before, in any language or window. */
 export async function isNewPage(page: Page): Promise<boolean> {
-  const folder = await page.evaluate(() => location.pathname.replace(document.documentElement.dataset["base"] ?? "", "").split("/")[1]);
-  return areNew([`page: ${await nameOf(page)} ${folder}`]);
+  const name = await page.evaluate(() => `${location.pathname.replace(document.documentElement.dataset["base"] ?? "", "").split("/")[1]} ${document.body.className}`);
+  return areNew([`page: ${name}`]);
 }
 
 /** nameOf is what a page's looks depend on. In a narrow window, each panel has its own layout. In a wide one, it's one more part. */
 async function nameOf(page: Page): Promise<string> {
   return page.evaluate(() => {
-    const { lang, dataset } = document.documentElement;
-    return [lang, innerWidth < 1024 ? dataset["panel"] : "panel" in dataset, document.body.className, innerWidth < 700].join(" ");
+    const { dataset } = document.documentElement;
+    return [innerWidth < 1024 ? dataset["panel"] : "panel" in dataset, document.body.className, innerWidth < 700].join(" ");
   });
 }
 
@@ -57,16 +57,19 @@ export async function news(page: Page): Promise<News> {
   const { kinds: looks, outline } = await shown.evaluate(({ kinds, outline }) => ({ kinds, outline }));
   await mkdir(dirname(seen), { recursive: true });
   const known = new Set((await readFile(seen, "utf8").catch(() => "")).split("\n"));
+  const digest = (text: string): string => createHash("sha256").update(text).digest("base64").slice(0, 12);
+  const contexts: string[] = [];
   const names: string[] = [];
   const fresh: number[] = [];
-  for (const [i, { within, kind }] of looks.entries()) {
-    const name = createHash("sha256").update(`${names[within] ?? ""}>${kind}`).digest("base64").slice(0, 12);
+  for (const [i, { within, kind, data }] of looks.entries()) {
+    contexts.push(digest(`${contexts[within] ?? ""}>${kind}`));
+    const name = digest(`${contexts[i]} ${data}`);
     names.push(name);
     if (known.has(name)) continue;
     known.add(name);
     fresh.push(i);
   }
-  const parts = createHash("sha256").update(outline).digest("base64").slice(0, 12);
+  const parts = digest(outline);
   const whole = !known.has(parts);
   const noted = [...fresh.map((i) => names[i]), ...(whole ? [parts] : [])];
   if (noted.length > 0) await appendFile(seen, noted.map((name) => `${name}\n`).join(""));
@@ -75,7 +78,8 @@ export async function news(page: Page): Promise<News> {
   return { around, elements: fresh.length > 0, whole };
 }
 
-type Look = { readonly within: number; readonly kind: string };
+/** Data attributes reach the elements within only through their styles, which are part of their own kind. */
+type Look = { readonly within: number; readonly kind: string; readonly data: string };
 
 /**
  * look lists the elements that are to be seen, each after the one that it stands in, and what a page is divided by: landmarks, headings,
@@ -96,8 +100,6 @@ function look(): { readonly elements: readonly Element[]; readonly kinds: readon
       // Of what says something in words, that it does; of what has a state, which.
       if (/^aria-(label|labelledby|describedby|valuetext|valuenow|valuemin|valuemax|controls|owns|activedescendant)$/.test(name) || name === "title") return [name];
       if (name.startsWith("aria-")) return [`${name}=${value}`];
-      if (name === "data-panel" && innerWidth >= 1024) return []; // see nameOf
-      if (name.startsWith("data-") && /^[a-z]+$/i.test(value)) return [`${name}=${value}`];
       return [];
     });
     const { color, backgroundColor, backgroundImage, opacity, fontSize, fontWeight } = getComputedStyle(element);
@@ -105,7 +107,10 @@ function look(): { readonly elements: readonly Element[]; readonly kinds: readon
     const empty = element.childElementCount === 0 && element.textContent?.trim() === "";
     const kind = [element.localName, ...states.sort(), empty, color, backgroundColor, backgroundImage, opacity, fontSize, fontWeight, width < 24, height < 24].join();
     const place = elements.push(element) - 1;
-    kinds.push({ within, kind: within < 0 ? [kind, innerWidth, matchMedia("(forced-colors: active)").matches, location.pathname.replace(document.documentElement.dataset["base"] ?? "", "").split("/")[1] ?? ""].join() : kind });
+    // A new element is checked with its parent, so the data of the root and the body would have the whole page checked again.
+    const data = element.matches("html, body") ? [] : Object.entries((element as HTMLElement).dataset).filter(([, value = ""]) => /^[a-z]+$/i.test(value));
+    const screen = within < 0 ? [innerWidth < 700, innerWidth < 1024, matchMedia("(forced-colors: active)").matches] : [];
+    kinds.push({ within, kind: [kind, ...screen].join(), data: data.sort().join() });
     for (const child of element.children) walk(child, place);
   };
   walk(document.documentElement, -1);

@@ -35,7 +35,9 @@ async function look(page: Page): Promise<string[]> {
       if (top === null || (takesPointer && top !== parent)) continue;
       const { data } = pen.getImageData(x + 1, y + height / 4, width - 2, height / 2);
       const greens = data.filter((_, i) => i % 4 === 1).sort();
-      if ((greens.at(-1) ?? 0) - (greens[0] ?? 0) < 60) blank.push(`${text?.trim()} (${parent.getAttribute("class")})`);
+      // The page may lack Array.at, as an older browser does.
+      if ((greens.slice(-1)[0] ?? 0) - (greens[0] ?? 0) < 60)
+        blank.push(`${text?.trim()} (${parent.getAttribute("class")})`);
     }
     return blank;
   }, png.toString("base64"));

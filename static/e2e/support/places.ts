@@ -3,9 +3,10 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { panels } from "../../src/browser/panels";
+import { debugging, panels } from "../../src/browser/panels";
 import type { Dialog, Intent, SettingsTab } from "../../src/commands/intent";
 import type { State } from "../../src/wire/protocol";
+import { Learner } from "./learner";
 import { type Playground, Session } from "./playground";
 import type { Visit } from "./visit";
 
@@ -114,6 +115,23 @@ export class Samples {
       await session.act({ do: "seek", at: 900_000 });
       return last(session.url);
     },
+    campaigning: async () => {
+      const { session } = await this.#program.still();
+      await session.runTo("an election", ({ servers }) => servers.find(({ role }) => role === "candidate"));
+      return last(session.url);
+    },
+    faulty: async () => {
+      const session = new Session((await this.url("/s/{id}")).href);
+      const leader = await session.runTo("a leader", ({ servers }) => servers.find(({ role }) => role === "leader"));
+      await session.act({ do: "crash", server: leader.server });
+      await session.act({ do: "write", key: "x", value: "3" });
+      await session.elect(leader.currentTerm);
+      await session.act({ do: "cut", from: "S1", to: "S2" });
+      await session.act({ do: "cut", from: "S2", to: "S3", both: true });
+      await session.runTo("the result", ({ operations }) => operations.at(-1)?.returned);
+      await session.runTo("messages", ({ messages }) => messages[1]);
+      return last(session.url);
+    },
     class: async () => (await this.#post("/api/classes", { session: last((await this.url("/s/{id}")).href) })).text(),
     key: async () => JSON.parse(await this.#get("class")).key,
     code: async () => JSON.parse(await this.#get("class")).code,
@@ -171,6 +189,8 @@ function shows(selector: string): (v: Visit) => Promise<void> {
 
 const [cluster, teacher] = ["/s/{id}", "/teach/{key}"];
 
+const faulty = `/s/{faulty}?panels=${debugging.join()}`;
+
 const modal = { within: "dialog[open]", close: (v: Visit) => v.leave() };
 
 /** What each dialog is about. */
@@ -216,7 +236,48 @@ const banners: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
   },
 };
 
+/** One page of each kind, and what shows that its script has started. */
+const started: Readonly<Record<string, string>> = {
+  "/": ".card .main",
+  "/lessons/{name}": "pg-player[data-spot] .main",
+  "/embed?story=intro-write": "#player .main",
+  "/practice/be-the-server?seed=3": ".exercise",
+  "/practice/who-can-win?seed=3": ".exercise",
+  "/practice/linearizable?seed=3": ".exercise",
+  "/practice/break-it?seed=3": ".exercise",
+  "/ranges#transfer": "main[data-state=still]",
+  "/build": "#task footer [data-tone]",
+  "/experiments/{name}": "canvas",
+  "/lessons": "main a",
+  ...Object.fromEntries(
+    ["/intro", "/practice", "/search", "/teaching", "/assignments", "/trace"].map((route) => [route, "h1"]),
+  ),
+};
+
+const pages = new Set([
+  ...routes(),
+  ...Object.keys(started),
+  "/lessons#outages",
+  "/lessons/{name}#text",
+  "/story?story=intro-crash",
+  "/embed/{lesson}?begin=1",
+  "/practice/be-voter?level=1&seed=1",
+  "/no-such-page",
+]);
+
 export const places: readonly Place[] = [
+  { name: "an election", route: `/s/{campaigning}?panels=${debugging.join()}`, open: shows("[data-role=candidate]") },
+  { name: "a cluster with faults", route: faulty, open: (v) => v.loaded(), close: async () => {} },
+  ...Object.entries({ "a message": "pg-ring [data-message] .reach", "an entry": "pg-logs .entry" }).map(
+    ([name, selector]) => ({
+      name: `ring menu of ${name}`,
+      route: faulty,
+      open: (v: Visit) => v.page.locator(selector).first().press("Enter"),
+      ...modal,
+      within: "[role=menu]",
+    }),
+  ),
+  { name: "a verdict", route: "/lessons/replication", open: (v) => new Learner(v.page).playUntil("verdict") },
   ...Object.entries(dialogs).map(([name, about]) => ({
     name: `dialog ${name}`,
     route: name.startsWith("class-") ? teacher : name === "compare" ? "/s/{branched}" : cluster,
@@ -335,14 +396,29 @@ export const places: readonly Place[] = [
     route,
     after: teacher,
   })),
-  ...routes().map((route) => ({ name: route, route: completed[route] ?? route })),
-  ...[
-    "/lessons#outages",
-    "/lessons/{name}#text",
-    "/story?story=intro-crash",
-    "/embed?story=intro-write",
-    "/embed/{lesson}?begin=1",
-    "/practice/be-voter?level=1&seed=1",
-    "/no-such-page",
-  ].map((route) => ({ name: route, route })),
+  ...[...pages].map((name) => ({
+    name,
+    route: completed[name] ?? name,
+    ...(started[name] && { open: shows(started[name]) }),
+  })),
+];
+
+// These lists name places.
+
+export const kindsOfPages: readonly string[] = [...Object.keys(started), "a verdict"];
+
+/** A cluster's dialogs, menus and panels. Most of them share a page. */
+export const ofCluster: readonly string[] = places
+  .filter(({ name, route }) => /^\/s\/\{(id|campaigning|faulty)\}/.test(route) && !/^(banner|\/)/.test(name))
+  .map(({ name }) => name);
+
+const sections = "/lessons /practice /tools /search /teaching /glossary /systems /trace /class".split(" ");
+
+/** Pages that have the same header. */
+export const withHeader: readonly string[] = ["/", "/lessons/{name}#text", ...sections];
+
+/** Pages of text, whose titles have the same place and size. */
+export const withTitle: readonly string[] = [
+  ...sections,
+  ..."/review /experiments /practice/teaching /privacy /licences /open /story /assignments".split(" "),
 ];
