@@ -209,7 +209,11 @@ test("a teacher merges two entries, replaces a lost link, extends the deadline a
   await student.goto(link);
   await follow(student, student.getByRole("link", { name: "Ann" }));
   await student.getByText(words("ui.assignment.finished")).waitFor();
-  await follow(student, student.getByRole("link", { name: words("ui.assignment.forget") }));
+  await expand(student, "forget");
+  await follow(student, student.getByRole("link", { name: words("ui.assignment.forget.do"), exact: true }));
+  await student.goBack({ waitUntil: "commit" });
+  await button(student, "join.do").waitFor();
+  await student.waitForLoadState();
   assert.equal(await student.getByRole("link", { name: "Ann" }).count(), 0);
 
   await join(student, "Ann", "S1");
@@ -300,6 +304,7 @@ test("an assigned lesson counts however the student gets there, and earlier work
 
   await student.goto(link);
   await join(student, "Ann", "s1");
+  const code = await student.locator("#personal-code").innerText();
   await follow(student, student.getByRole("link", { name: words("ui.nav.learn"), exact: true }));
   await student.getByRole("link", { name: "Week 1 · Ann" }).waitFor();
   await fitsWidth(student);
@@ -307,6 +312,16 @@ test("an assigned lesson counts however the student gets there, and earlier work
   await student.getByText("Counts toward “Week 1” for Ann.", { exact: true }).waitFor();
   await finishLesson(student);
   await student.locator("[data-lesson=one-vote] .done").waitFor();
+
+  await student.goto(`${site}/lessons`);
+  await student.locator("a[data-lesson=one-vote][data-done]").waitFor({ state: "attached" });
+  assert.deepEqual(await student.locator("[data-lesson=two-leaders] + .credit").allTextContents(), [
+    words("ui.lessons.progress.shortfall.adopt", { title: "Week 1" }),
+  ]);
+  assert.equal(await student.locator(".credit").count(), 1);
+  await student.getByRole("link", { name: words("ui.lessons.progress.mapLink") }).click();
+  await student.locator(".forget button").waitFor();
+  assert.equal(await student.locator(".personal-code").first().innerText(), code);
 
   await student.goto(outside);
   await student.locator("[data-problem=missed]").waitFor();

@@ -15,3 +15,11 @@ export function remember(place: string, what: string): void {
     // Then it is chosen, or reached, anew.
   }
 }
+
+export function forgetAll(matches: (key: string) => boolean): void {
+  try {
+    for (const key of Object.keys(localStorage).filter(matches)) localStorage.removeItem(key);
+  } catch {
+    // Without storage there is nothing to remove.
+  }
+}

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import type { Card, Deck } from "./deck";
 import type { Step } from "./lesson";
-import { isPartlySolved } from "./task";
+import { carriedGoals, isPartlySolved } from "./task";
 
 const goals = ["gone", "kept"].map((id) => ({ id, label: "", said: "" }));
 const step: Step = { id: "step", title: "", text: "", fresh: true, print: "", ask: [], hints: [], goals };
@@ -21,4 +21,10 @@ test("a missed goal is no mistake only if the attempt reached another, and the t
   assert.equal(isPartlySolved(step, { ...deck, solution: [act] }, first), false);
   assert.equal(isPartlySolved(assigned, { ...deck, oneBranch: true }, first), false);
   assert.equal(isPartlySolved(step, deck, first), false, "a version 1 lesson");
+});
+
+test("saved goals carry over into a new session only while the task is unfinished", () => {
+  assert.deepEqual(carriedGoals(step, ["gone", "a-prediction"], []), ["gone"]);
+  assert.deepEqual(carriedGoals(step, ["gone", "kept"], ["gone"]), ["gone"], "the last goal was reached here");
+  assert.deepEqual(carriedGoals(step, ["gone", "kept"], []), [], "the task is being repeated");
 });
