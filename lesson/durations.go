@@ -30,9 +30,9 @@ func withMicros(field string, value any) any {
 	return value
 }
 
-// leastMicros has the smallest number that an author is likely to mean as microseconds. A start may well end 1 ms into the run,
-// right after its first action. A small value of another field is either invalid or, like that of a disk write, realistic.
-var leastMicros = map[string]int{"until": 1000, "at": 1000, "by": 1000, "clientTimeout": 10_000}
+// leastMicros has the smallest number that an author is likely to mean as microseconds. A start's first action often comes
+// 1 ms into the run. A small value of another field is either invalid or, like that of a disk write, realistic.
+var leastMicros = map[string]int{"until": 10_000, "at": 1000, "by": 1000, "clientTimeout": 10_000}
 
 // warnOfMissingUnits warns of each time in a value that was surely meant as milliseconds or seconds. field is the value's name.
 func (r *fileReader) warnOfMissingUnits(field string, n *yaml.Node) {

@@ -139,7 +139,7 @@ steps:
         - {at: 1000, do: crash, server: S3}
         - {at: 1000, do: crash, server: S4}
         - {at: 1000, do: crash, server: S5}
-      until: 1000
+      until: 1ms
     ask:
       - id: enough
         on: [role]
