@@ -59,21 +59,29 @@ func (s *Step) withSeed(seeds map[string]uint64) *Step {
 // text or its stars depend on exact times, or if the search finds none. The first call takes up to a few tenths of a
 // second.
 func (l *Lesson) Seeds(s *Step) []uint64 {
-	s.cache.seedsOnce.Do(func() { s.cache.seeds = l.searchSeeds(s) })
+	s.cache.seedsOnce.Do(func() { s.cache.seeds, s.cache.preferred = l.searchSeeds(s) })
 	return s.cache.seeds
 }
 
-func (l *Lesson) searchSeeds(first *Step) (seeds []uint64) {
+// PreferredSeeds returns those of Seeds with which no step shows a kind of message that it lacks with its own seed. Hand
+// out only these. The others stay valid, because students' stored runs may start from them.
+func (l *Lesson) PreferredSeeds(s *Step) []uint64 {
+	l.Seeds(s)
+	return s.cache.preferred
+}
+
+func (l *Lesson) searchSeeds(first *Step) (seeds, preferred []uint64) {
 	// The steps that continue with this cluster change too.
 	part := *l
 	part.Steps = slices.DeleteFunc(slices.Clone(l.Steps), func(s *Step) bool { return l.StartStep(s) != first })
 	if first.Start == nil || l.Beside || part.dependsOnTimes(first == l.Steps[0]) {
-		return nil
+		return nil, nil
 	}
 	meter := budget.From(budget.With(context.Background(), seedSearchBudget))
-	want, ok := part.story(meter, nil)
+	public := messageKinds{}
+	want, ok := part.story(meter, nil, public)
 	if !ok {
-		return nil
+		return nil, nil
 	}
 	checkCost := meter.Spent() * budget.Units(2+len(first.NearMisses))
 	known := part.checkAll("")
@@ -84,14 +92,43 @@ func (l *Lesson) searchSeeds(first *Step) (seeds []uint64) {
 		seed := first.Start.Seed ^ n // never the step's own, and never out of range
 		variant := part.WithSeeds(map[string]uint64{first.ID: seed})
 		variant.Step(first.ID).Formerly = nil // no new session starts there
-		if _, same := variant.story(meter, want); same {
-			meter.Spend(checkCost)
-			if !slices.ContainsFunc(variant.checkAll(""), isNew) {
-				seeds = append(seeds, seed)
-			}
+		shown := messageKinds{}
+		if _, same := variant.story(meter, want, shown); !same {
+			continue
+		}
+		meter.Spend(checkCost)
+		if slices.ContainsFunc(variant.checkAll(""), isNew) {
+			continue
+		}
+		seeds = append(seeds, seed)
+		if public.includes(shown) {
+			preferred = append(preferred, seed)
 		}
 	}
-	return seeds
+	return seeds, preferred
+}
+
+// A messageKind is what a learner can tell about a message at a glance, in one step. ok tells a yes from a no.
+type messageKind struct {
+	step string
+	kind sim.MessageType
+	ok   bool
+}
+
+type messageKinds map[messageKind]bool
+
+func (kinds messageKinds) add(step string, m *sim.Message) {
+	ok := m.Raft.Success || m.Paxos != nil && m.Paxos.OK
+	kinds[messageKind{step, m.Type, ok}] = true
+}
+
+func (kinds messageKinds) includes(others messageKinds) bool {
+	for kind := range others {
+		if !kinds[kind] {
+			return false
+		}
+	}
+	return true
 }
 
 // timeMention matches a duration such as "158 ms". It may be a setting, but it may also be a time from the run.
@@ -126,7 +163,8 @@ func (l *Lesson) dependsOnTimes(withOpening bool) bool {
 
 // story plays the solutions of steps that share one cluster, and describes the cluster at the start of each step, at
 // each command and at each goal. ok is false if a solution fails, or if want isn't nil and the story differs from it.
-func (l *Lesson) story(meter *budget.Meter, want []string) (scenes []string, ok bool) {
+// It adds the steps' messages to shown.
+func (l *Lesson) story(meter *budget.Meter, want []string, shown messageKinds) (scenes []string, ok bool) {
 	p, err := begin(l.Steps[0])
 	meter.Spend(clusterCost)
 	if err != nil {
@@ -147,6 +185,14 @@ func (l *Lesson) story(meter *budget.Meter, want []string) (scenes []string, ok 
 	for _, s := range l.Steps {
 		p.enter(s)
 		note(s.ID)
+		for _, m := range p.cluster.InFlight() {
+			shown.add(s.ID, m)
+		}
+		p.saw = func(e *sim.Event) {
+			if e.Message != nil {
+				shown.add(s.ID, e.Message)
+			}
+		}
 		for _, instruction := range s.Solution {
 			if !ok || p.execute(instruction) != nil {
 				return nil, false

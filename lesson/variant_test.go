@@ -5,8 +5,11 @@ import (
 	"log/slog"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
+
+	"raftplayground/raft/sim"
 )
 
 func builtInLesson(t *testing.T, name string) *Lesson {
@@ -43,6 +46,42 @@ func TestVariantsTellTheSameStory(t *testing.T) {
 				t.Errorf("%s with seed %d accepts the original's run: %v", name, seed, err)
 			}
 		}
+	}
+}
+
+// In this step, S3 is cut off and may time out. With the step's own seed, it doesn't do so while the learner watches.
+func TestPreferredSeedsShowNoOtherKindOfMessage(t *testing.T) {
+	l := builtInLesson(t, "same-logs")
+	first := l.Steps[0]
+	showsPreVote := func(l *Lesson) (found bool) {
+		began, runs, err := l.Solve(l.Steps[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = runs[0].Run(func(e *sim.Event) {
+			isShown := e.Message != nil && e.At > began
+			found = found || isShown && strings.HasPrefix(e.Message.Type.String(), "PreVote")
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found
+	}
+	if showsPreVote(l) {
+		t.Fatal("the public run has PreVote messages")
+	}
+	withPreVote := 0
+	for _, seed := range l.Seeds(first) {
+		if !showsPreVote(l.WithSeeds(map[string]uint64{first.ID: seed})) {
+			continue
+		}
+		withPreVote++
+		if slices.Contains(l.PreferredSeeds(first), seed) {
+			t.Errorf("seed %d is preferred, although it shows PreVote", seed)
+		}
+	}
+	if withPreVote == 0 || len(l.PreferredSeeds(first)) < 2 {
+		t.Errorf("%d seeds show PreVote, and %d are preferred", withPreVote, len(l.PreferredSeeds(first)))
 	}
 }
 

@@ -115,8 +115,8 @@ func (s *Store) searchSeeds(ctx context.Context, l *lesson.Lesson) error {
 func chooseSeeds(l *lesson.Lesson, id ID, earlier map[string]uint64) map[string]uint64 {
 	chosen := map[string]uint64{}
 	for _, step := range l.Steps {
-		seeds := l.Seeds(step)
-		if seed, ok := earlier[step.ID]; ok && slices.Contains(seeds, seed) {
+		seeds := l.PreferredSeeds(step)
+		if seed, ok := earlier[step.ID]; ok && slices.Contains(l.Seeds(step), seed) {
 			chosen[step.ID] = seed
 		} else if len(seeds) > 0 {
 			sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s", id, l.Name, step.ID))

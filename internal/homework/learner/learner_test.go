@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -198,6 +199,25 @@ func TestCopiedRunFailsInAnotherVariant(t *testing.T) {
 	author.wantDone(true)
 	if run, ok, err := author.record().Run("two-leaders", "two"); !ok || run.Seed != seedOf(author) {
 		t.Errorf("the stored run has seed %d: %v", run.Seed, err)
+	}
+}
+
+func TestOnlyAStudentWhoAlreadyHasItGetsAVariantWithOtherMessages(t *testing.T) {
+	l := library().Lesson("same-logs")
+	step := l.Steps[0]
+	preferred := l.PreferredSeeds(step)
+	other := slices.IndexFunc(l.Seeds(step), func(seed uint64) bool { return !slices.Contains(preferred, seed) })
+	if other < 0 {
+		t.Fatal("the step no longer has such a variant; choose another step")
+	}
+	earlier := map[string]uint64{step.ID: l.Seeds(step)[other]}
+	for _, id := range []ID{"a", "b", "c", "d", "e", "f", "g", "h"} {
+		if seed := chooseSeeds(l, id, nil)[step.ID]; !slices.Contains(preferred, seed) {
+			t.Errorf("a new student gets the seed %d, which isn't one of %v", seed, preferred)
+		}
+		if seed := chooseSeeds(l, id, earlier)[step.ID]; seed != earlier[step.ID] {
+			t.Errorf("a student's seed changes from %d to %d", earlier[step.ID], seed)
+		}
 	}
 }
 
