@@ -36,6 +36,9 @@
     zh: 节点投票的规则和条件是什么？
   - en: When does a server refuse a vote request?
     zh: 服务器什么时候会拒绝投票请求？
+/glossary#commitIndex:
+  - en: Can commitIndex go down, decrease or move backward?
+    zh: commitIndex 会变小、减小或回退吗？
 /glossary#applied:
   - en: What is the difference between committed and applied, or commitIndex and lastApplied?
     zh: commit 和 apply（commitIndex 和 lastApplied）有什么区别？

@@ -140,6 +140,23 @@ func TestSearchExplainsTheWordsOfExercises(t *testing.T) {
 	}
 }
 
+func TestSearchSaysWhetherCommitIndexCanGoDown(t *testing.T) {
+	for _, c := range []struct {
+		p                *i18n.Printer
+		question, answer string
+	}{
+		{english, "can a follower's commitIndex go down", "never goes down"},
+		{english, "does the commit index ever decrease", "never goes down"},
+		{chinese, "跟随者的 commitIndex 会变小吗", "只增不减"},
+	} {
+		found := builtInIndex().search(c.question, c.p)
+		isFound := slices.ContainsFunc(found[:min(len(found), 3)], func(f ui.Found) bool { return f.Term == "commitIndex" })
+		if !isFound || !strings.Contains(c.p.T("glossary.commitIndex.text"), c.answer) {
+			t.Errorf("%q isn't answered in the top three: %+v", c.question, found)
+		}
+	}
+}
+
 func TestSearchDoesNotMistakeAnOrdinalForClusterSize(t *testing.T) {
 	for _, question := range []string{"the fourth node lost its disk", "my fourth node lost its disk"} {
 		found := builtInIndex().search(question, english)
