@@ -53,6 +53,14 @@ test("a teacher's lesson shows its image and formula, and marks its question", a
   assert.equal((await learner.sees("verdict")).tone, "wrong");
   await learner.playUntil("summary");
   await page.locator('.card[data-tone="done"]').waitFor();
+  assert.equal(await learner.card.locator('a.main[href$="/lessons/four-questions"]').count(), 1);
+
+  // In a frame, the lesson belongs to the teacher's course, and doesn't lead to ours.
+  await page.goto(`${program.url}/embed/quorums?begin=1`);
+  await learner.playUntil("summary");
+  assert.deepEqual(await learner.card.locator(".main").allTextContents(), []);
+  await learner.press(learner.card.locator("button.where"));
+  assert.equal(await learner.card.locator('a[href$="/lessons"]').count(), 0);
 
   await page.goto(`${program.url}/lessons`);
   const row = page.locator('[data-part="elections"] li:has(> [data-lesson="election"]) + li > .lesson');

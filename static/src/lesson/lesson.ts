@@ -23,5 +23,5 @@ const step = record({ id: text, title: text, text, fresh: flag, print: text, ask
 export type Step = Of<typeof step>;
 
 /** place names its place in the course, or its section; next is the lesson that follows, if there is one; lang the language of its texts, where the page has another; own: it is the operator's. */
-export const lesson = record({ name: text, title: text, place: text, steps: list(step) }, { next: record({ name: text, title: text }), lang: text, own: flag, challenge: flag, saves: flag, gradedFor: text, player: playerData });
+export const lesson = record({ name: text, title: text, place: text, steps: list(step) }, { next: record({ name: text, title: text }, { own: flag }), lang: text, own: flag, challenge: flag, saves: flag, gradedFor: text, player: playerData });
 export type Lesson = Of<typeof lesson>;

@@ -8,16 +8,16 @@ import type { Lesson } from "../../lesson/lesson";
 import type { Course } from "../../wire/protocol";
 import { card } from "../card";
 import type { Model } from "../model";
-import { siteLink } from "./navigation";
+import { courseLink } from "./navigation";
 
 /** The card of a session whose lesson or step has been removed. */
-export function gone({ title }: Lesson, { words: { t } }: Model): TemplateResult {
+export function gone(lesson: Lesson, { words: { t } }: Model): TemplateResult {
   document.body.toggleAttribute("data-exploring", true);
   return card({
     kind: "gone",
-    title,
+    title: lesson.title,
     body: html`<p class="prose changed">${t("ui.player.gone")}</p>`,
-    footer: siteLink("/lessons", t("ui.player.map"), "main"),
+    footer: courseLink(lesson, t("ui.player.map"), "main"),
   });
 }
 

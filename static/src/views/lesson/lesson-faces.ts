@@ -15,7 +15,7 @@ import type { Translator } from "../../words/i18n";
 import type { Press } from "../card";
 import { button } from "../card";
 import type { Face, Tool } from "./face";
-import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
+import { assignmentPath, courseLink, frameLink, leadsToCourse, lessonLink, siteLink } from "./navigation";
 
 /** A card that is shown in place of the current one without moving the cluster. */
 export type Cover =
@@ -105,7 +105,7 @@ export function contentsFace(
     title: t("ui.player.contents"),
     textOnly: true,
     more: html`<ol class="checklist contents">${lesson.steps.map(row)}</ol>
-      <p class="pair">${lesson.gradedFor === undefined ? siteLink(`/lessons/${lesson.name}#text`, t("ui.player.text")) : nothing}${assignmentLink(context) ?? siteLink("/lessons", t("ui.player.map"))}${teach === undefined ? nothing : button(teach)}</p>
+      <p class="pair">${lesson.gradedFor === undefined ? siteLink(`/lessons/${lesson.name}#text`, t("ui.player.text")) : nothing}${assignmentLink(context) ?? courseLink(lesson, t("ui.player.map"))}${teach === undefined ? nothing : button(teach)}</p>
       ${elsewhere === undefined ? nothing : html`<p class="pair">${button(elsewhere)}</p>`}`,
     main: close(context),
     quiet: extra,
@@ -117,11 +117,20 @@ export function completeTitle({ challenge, player }: Lesson, { t }: Translator):
   return t(player?.extra === true ? "ui.player.complete.extra" : "ui.player.complete");
 }
 
+/** The link to what follows the lesson. `learner` is as in lessonLink. */
+function onwardLink({ lesson, words: { t } }: LessonContext, learner?: string): TemplateResult | typeof nothing {
+  const { next, player } = lesson;
+  if (player?.exam === true && leadsToCourse(lesson)) return siteLink("/practice/exam", t("ui.player.exam"), "main");
+  const hasNext = next !== undefined && (next.own === true || leadsToCourse(lesson));
+  if (hasNext) return lessonLink(next.name, t("ui.player.nextLesson", { title: next.title }), "main", learner);
+  return courseLink(lesson, t("ui.player.map"), "main");
+}
+
 /** The card has one next step, and `offers` such as Review are plain links. Someone who only watches gets the takeaways without a score or links. */
 export function summaryFace(context: LessonContext, offers: readonly Press[], control: boolean): Face {
   const { lesson, progress, words, saver } = context;
   const { t } = words;
-  const { summary = [], practice, exam } = lesson.player ?? {};
+  const { summary = [], practice } = lesson.player ?? {};
   const done = lesson.steps.filter((step) => isStepDone(lesson, step, progress)).length;
   const predictions = predictionsOf(lesson, progress);
   const wrong = predictions.filter(({ picked, answer }) => picked !== answer).length;
@@ -133,12 +142,6 @@ export function summaryFace(context: LessonContext, offers: readonly Press[], co
   if (!control) return { kind: "summary", title: completeTitle(lesson, words), textOnly: true, more: takeaways };
   const learner = saver?.isRemembered === false ? saver.code : undefined;
   const assignment = assignmentLink(context, "main");
-  const onward =
-    exam === true
-      ? siteLink("/practice/exam", t("ui.player.exam"), "main")
-      : lesson.next === undefined
-        ? siteLink("/lessons", t("ui.player.map"), "main")
-        : lessonLink(lesson.next.name, t("ui.player.nextLesson", lesson.next), "main", learner);
   const unfinished =
     saver?.isBusy === true ? t("ui.player.saved.saving") : t("ui.player.incomplete", { done, n: lesson.steps.length });
   return {
@@ -149,7 +152,7 @@ export function summaryFace(context: LessonContext, offers: readonly Press[], co
     more: html`
       ${takeaways}
       ${predictions.length === 0 ? nothing : html`<p class="aside">${t("ui.player.score", { right: predictions.length - wrong, n: predictions.length })}</p>`}
-      ${assignment ?? onward}
+      ${assignment ?? onwardLink(context, learner)}
       <p class="offers">
         ${offers.map((offer) => button(offer, "plain"))}
         ${practice && !assignment ? lessonLink(practice.name, t(`ui.player.try.${practice.section}`, practice), "plain", learner) : nothing}

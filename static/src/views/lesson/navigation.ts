@@ -5,12 +5,22 @@ import { html, nothing } from "lit-html";
 import { post } from "../../browser/post";
 import { lessonIn, stepIn } from "../../lesson/embed-links";
 import { startedBy } from "../../lesson/embed-start";
+import type { Lesson } from "../../lesson/lesson";
 import { stepAt } from "../../lesson/step-links";
 import { address, here } from "../../wire/address";
 import { fetch } from "../../wire/fetch";
 
 /** An embedded lesson stays in its frame, and opens the rest of the site in a new tab. */
 const embedded = document.body.classList.contains("embed");
+
+/** Whether the lesson may lead to the built-in course. A teacher's lesson in a frame belongs to the course around the frame. */
+export function leadsToCourse({ own }: Lesson): boolean {
+  return !(embedded && own === true);
+}
+
+export function courseLink(lesson: Lesson, label: string, look = ""): TemplateResult | typeof nothing {
+  return leadsToCourse(lesson) ? siteLink("/lessons", label, look) : nothing;
+}
 
 export function siteLink(path: string, label: string, look = "", newTab = embedded): TemplateResult {
   return html`<a class="press ${look}" href=${address(path)} target=${newTab ? "_blank" : nothing}>${label}</a>`;
