@@ -264,7 +264,7 @@ test("a teacher merges two entries, replaces a lost link, extends the deadline a
   await student.getByText(words("error.noAssignment.title")).waitFor();
 });
 
-test("the link back to the assignment waits until the student's work is saved", async (stage) => {
+test("leaving a lesson loses no work: the link back waits for it, and Continue resumes a task", async (stage) => {
   const { link } = await assign(stage, ["one-vote"]);
   const { page: student } = await stage.visit(link, phone);
   await join(student, "Ann", "s1");
@@ -293,6 +293,26 @@ test("the link back to the assignment waits until the student's work is saved", 
   await back.click();
   await follow(student, back);
   assert.equal(await student.locator("#grade").innerText(), "100%");
+
+  // This task has two goals, which take an attempt each.
+  await student.goto((await assign(stage, ["same-logs"])).link);
+  await join(student, "Ann", "s1");
+  const assignment = student.url();
+  await student.goto(link.replace(/\/a\/.*/, "/lessons/same-logs?step=two-fates"), { waitUntil: "commit" });
+  await learner.playUntil("task");
+  await learner.card.locator('[data-move="timeout"]').click();
+  await student.getByRole("menuitem", { name: /S4/ }).click();
+  await learner.sees("result");
+  await learner.playUntil("task");
+  const session = student.url();
+  const { page: elsewhere } = await stage.visit(assignment, phone);
+  await student.goto(assignment);
+  for (const page of [student, elsewhere]) {
+    await follow(page, button(page, "continue"));
+    await new Learner(page).playUntil("task");
+    await page.locator('.card .goals [data-state="done"]').waitFor({ state: "attached" });
+    assert.equal(page.url() === session, page === student, "only the first browser has the cluster");
+  }
 });
 
 test("an assigned lesson counts however the student gets there, and earlier work can be added", async (stage) => {
