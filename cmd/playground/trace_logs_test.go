@@ -28,7 +28,10 @@ func TestTraceExplainsServerLogs(t *testing.T) {
 		"infra1 and infra3 voted for infra2.",
 		"What these logs can't show:",
 		"At the end of the logs:\n    The logs end with infra3 as the leader.\n    | ",
-		"\nThe logs end with infra3 as the leader. The logs show 6 leader changes.",
+		"infra1 → infra2, term 3, after about 900 ms without a leader\n",
+		"\nThe logs show 6 leader changes. These logs don't show how long there was no leader in total. " +
+			"The logs end with infra3 as the leader. In one of the changes: A disk sync",
+		"Warnings that this report doesn't interpret (",
 	} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("the report lacks %q:\n%s", want, got.stdout)

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"slices"
 	"strings"
 )
 
@@ -158,6 +159,8 @@ type LogWarning struct {
 	Advice   string    `json:"advice,omitempty"`
 	Example  *Example  `json:"example"`
 	Evidence []LogLine `json:"evidence"`
+	// IsUninterpreted is true if the warning only quotes or counts lines that no rule interprets.
+	IsUninterpreted bool `json:"isUninterpreted"`
 }
 
 // Example is a lesson in which the same thing happens.
@@ -194,6 +197,8 @@ type LeaderChange struct {
 	// Certainty is for programs only, so its message just repeats its code: logged, inferred or open.
 	Certainty Statement `json:"certainty"`
 	Example   *Example  `json:"example"`
+	// Outage is the time without a leader before the change, if the logs show all of it.
+	Outage *Statement `json:"outage"`
 }
 
 // Rivals are two servers that each logged winning the same term.
@@ -220,10 +225,12 @@ type LogLine struct {
 
 // account is Account in static/src/server-logs/account.ts.
 type account struct {
-	Outcome  string
-	Headline Statement
-	Opening  []Statement
-	Finding  *struct {
+	Outcome        string
+	Headline       Statement
+	Downtime       *Statement
+	LeadsWithCount bool
+	Opening        []Statement
+	Finding        *struct {
 		Statement
 		Group string
 		Tally *Statement
@@ -281,28 +288,40 @@ func (s *Statement) describe(group string, names aliases) {
 	s.Message = names.sentence(logKeys+group+"."+s.Code, s.Fields)
 }
 
+// summary has the page's title and the paragraphs below it. See static/src/views/server-logs/sentences.ts.
+func (a *account) summary(names aliases) string {
+	say := func(group string, s *Statement) []string {
+		if s == nil {
+			return nil
+		}
+		s.describe(group, names)
+		return []string{s.Message}
+	}
+	var count, ending, finding []string
+	if a.Finding == nil || a.LeadsWithCount || a.Headline.Code == "changes" {
+		count = slices.Concat(say("headline", &a.Headline), say("downtime", a.Downtime))
+	}
+	for _, fact := range a.Opening {
+		ending = append(ending, say("ending", &fact)...)
+	}
+	if f := a.Finding; f != nil {
+		finding = say(f.Group, &f.Statement)
+		if f.Tally != nil {
+			f.Tally.Fields["text"] = f.Message
+			finding = []string{sentence(logKeys+"headline."+f.Tally.Code, f.Tally.Fields)}
+		}
+	}
+	first, second := ending, count
+	if a.LeadsWithCount {
+		first, second = count, ending
+	}
+	return strings.Join(slices.Concat(first, second, finding, say("next", a.Next)), " ")
+}
+
 func (a *account) describe() *Report {
 	names := aliases{}
 	for _, alias := range a.Aliases {
 		names[alias.Label] = sentence(logKeys+"alias."+alias.Code, alias.Fields)
-	}
-	a.Headline.describe("headline", names)
-	if f := a.Finding; f != nil {
-		f.describe(f.Group, names)
-		a.Headline.Message = f.Message
-		if f.Tally != nil {
-			f.Tally.Fields["text"] = f.Message
-			a.Headline.Message = sentence(logKeys+"headline."+f.Tally.Code, f.Tally.Fields)
-		}
-	}
-	if a.Next != nil {
-		a.Next.describe("next", names)
-		a.Headline.Message += " " + a.Next.Message
-	}
-	var headline []string
-	for _, fact := range a.Opening {
-		fact.describe("ending", names)
-		headline = append(headline, fact.Message)
 	}
 	for k, cluster := range a.Clusters {
 		a.Clusters[k].names = names
@@ -330,15 +349,17 @@ func (a *account) describe() *Report {
 			if change.Example != nil {
 				change.Example.describe("example", names)
 			}
+			if change.Outage != nil {
+				change.Outage.describe("outage", names)
+			}
 			change.Advice = change.Cause.advice("advice", names)
 			for j := range change.Notes {
 				change.Notes[j].describe("note", names)
 			}
 		}
 	}
-	headline = append(headline, a.Headline.Message)
 	return &Report{
-		Version: 1, Outcome: a.Outcome, ExitCode: exitCodes[a.Outcome], Headline: strings.Join(headline, " "),
+		Version: 1, Outcome: a.Outcome, ExitCode: exitCodes[a.Outcome], Headline: a.summary(names),
 		Tests: []Test{}, Clusters: a.Clusters,
 	}
 }
@@ -377,10 +398,28 @@ func (c Cluster) writeText(b *strings.Builder) {
 		fmt.Fprintf(b, "\nTwo leaders in term %d\n", rivals.Term)
 		c.writeEvidence(b, rivals.Evidence)
 	}
-	if len(c.Warnings) > 0 {
-		fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"warnings", nil))
-	}
+	var known, uninterpreted []LogWarning
 	for _, warning := range c.Warnings {
+		if warning.IsUninterpreted {
+			uninterpreted = append(uninterpreted, warning)
+		} else {
+			known = append(known, warning)
+		}
+	}
+	c.writeWarnings(b, sentence(logKeys+"warnings", nil), known, advised)
+	c.writeWarnings(b, sentence(logKeys+"uninterpreted", map[string]any{"n": len(uninterpreted)}), uninterpreted, advised)
+	fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"limits", nil))
+	for _, limit := range c.Limits {
+		fmt.Fprintf(b, "    %s\n", limit.Message)
+	}
+	fmt.Fprintln(b)
+}
+
+func (c Cluster) writeWarnings(b *strings.Builder, heading string, warnings []LogWarning, advised map[string]bool) {
+	if len(warnings) > 0 {
+		fmt.Fprintf(b, "\n%s:\n", heading)
+	}
+	for _, warning := range warnings {
 		fmt.Fprintf(b, "    %s\n", warning.Message)
 		if warning.Advice != "" && !advised[warning.Advice] {
 			advised[warning.Advice] = true
@@ -389,11 +428,6 @@ func (c Cluster) writeText(b *strings.Builder) {
 		c.writeEvidence(b, warning.Evidence)
 		warning.Example.writeOnce(b, advised)
 	}
-	fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"limits", nil))
-	for _, limit := range c.Limits {
-		fmt.Fprintf(b, "    %s\n", limit.Message)
-	}
-	fmt.Fprintln(b)
 }
 
 // advice returns the text for a statement's code in a group of the catalog, or "" if there is none.
@@ -435,6 +469,9 @@ func (c LeaderChange) heading() string {
 	text := c.Title.Message
 	if c.Term != nil {
 		text += fmt.Sprintf(", term %d", *c.Term)
+	}
+	if c.Outage != nil {
+		text += ", " + c.Outage.Message
 	}
 	switch {
 	case c.Time == "":

@@ -143,6 +143,9 @@ export type Line = {
   readonly text: string;
 };
 
+/** The times are on the cluster's common clock, in milliseconds. */
+export type Outage = { readonly from: number; readonly length: number };
+
 export type Change = {
   /** Null if unknown. `to` is also null if the logs show no later leader. */
   readonly from: string | null;
@@ -156,6 +159,8 @@ export type Change = {
   readonly cause: Phrase<Cause>;
   readonly certainty: Phrase<Certainty>;
   readonly example: Example | null;
+  /** The time without a leader before `at`, if the logs show all of it. */
+  readonly outage: (Phrase<"after"> & Outage) | null;
   readonly notes: readonly Phrase<Note>[];
   readonly evidence: readonly Line[];
 };
@@ -186,6 +191,10 @@ export type WarningAccount = Phrase<Warning> & {
   /** The whole text of the line that it describes, and how severe that line is. */
   readonly quote: string;
   readonly severity: number;
+  /** The longest duration that its lines state, in milliseconds, or 0. */
+  readonly longest: number;
+  /** Whether it only quotes or counts lines that no rule interprets. */
+  readonly isUninterpreted: boolean;
   /** When its last line was logged, on the cluster's common clock. */
   readonly until: number;
   /** The other servers that its lines name. */
@@ -219,9 +228,13 @@ export type Alias = Phrase<"only" | "some" | "file" | "section" | "line"> & { re
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
   readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
-  /** The statements about the end of the logs that open the report. */
+  /** How long the leader changes left the cluster without a leader. Null if there were none, or only transfers. */
+  readonly downtime: Phrase<"single" | "total" | "partly" | "unknown"> | null;
+  /** Whether the report starts with `headline` and `downtime`, rather than with `opening`. */
+  readonly leadsWithCount: boolean;
+  /** The statements about the end of the logs that belong in the summary. */
   readonly opening: readonly Phrase<Ending>[];
-  /** It replaces the headline. */
+  /** It replaces the headline, unless that counts leader changes or comes first. */
   readonly finding: MainFinding | null;
   /** Which log to fetch, if these don't settle the cause. */
   readonly next: Phrase<"servers" | "leader" | "host" | "whole" | "format"> | null;

@@ -7,7 +7,7 @@ import { isRebuilt } from "./elections";
 import type { Entry } from "./fact";
 import { notesOf } from "./notes";
 import type { Scene } from "./scene";
-import { after, is, isCampaign, lookback, margin, namesLeader, withoutOutdated } from "./scene";
+import { after, is, isCampaign, lookback, margin, minStall, namesLeader, withoutOutdated } from "./scene";
 import type { Verdict } from "./symptoms";
 import { failedCampaign, seenFromOutside } from "./symptoms";
 import { clockText, durationText } from "./time";
@@ -17,9 +17,6 @@ export type Explanation = {
   readonly notes: readonly Phrase<Note>[];
   readonly evidence: readonly Entry[];
 };
-
-/** Shorter stalls don't outlast any usual election timeout. */
-const minStall = 500;
 
 /** A server logs fewer lines than this while it stops or starts. The limit keeps long logs fast. */
 const stopLines = 500;

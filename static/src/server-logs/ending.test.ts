@@ -6,9 +6,10 @@ import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import type { Account } from "./account";
 
+/** What the summary says about the end. incident.test.ts checks when that is the title. */
 function headline(account: Account | undefined): string | undefined {
   assert.ok(account);
-  return sentencesOf(account, translator(en, "en")).headline;
+  return sentencesOf({ ...account, leadsWithCount: false }, translator(en, "en")).headline;
 }
 
 const codes = (...logs: string[]): string[] => read(...logs)?.clusters[0]?.ending.map(({ code }) => code) ?? [];
@@ -35,7 +36,7 @@ const endings: Readonly<Record<string, readonly [headline: string, lastChange: s
 };
 
 for (const [name, expected] of Object.entries(endings)) {
-  test(`${name}: the report leads with how the logs end`, () => {
+  test(`${name}: the summary says how the logs end`, () => {
     const account = read(...sample(name));
     assert.deepEqual([headline(account), story(account).at(-1)], expected);
   });

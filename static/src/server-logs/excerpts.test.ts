@@ -34,7 +34,7 @@ function excerpt(logs: readonly Line[][], start: number, seconds: number): strin
   );
 }
 
-const samples = readdirSync(folder).filter((entry) => !entry.includes("."));
+const samples = readdirSync(folder).filter((entry) => !entry.includes(".") && entry !== "outages");
 
 for (const name of samples) {
   test(`every excerpt of ${name} is one cluster, with no unknown time`, (t) => {
@@ -116,18 +116,15 @@ test("a restart without a time is known by its line", () => {
 });
 
 test("the cause of one leader change isn't given for all", () => {
-  assert.match(history(read(...sample("etcd-json"))), /6 leader changes\. In one of them: A disk sync/);
-  assert.match(
-    history(read(...sample("etcd-text"))),
-    /8 leader changes, and 2 of them were like this one: .* higher term/,
-  );
+  assert.match(history(read(...sample("etcd-json"))), /In one of the changes: A disk sync/);
+  assert.match(history(read(...sample("etcd-text"))), /2 of the changes were like this one: .* higher term/);
   const round = [
     "[INFO]  storage.raft: entering leader state",
     "[WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
     "[INFO]  storage.raft: entering follower state",
   ];
   const flapping = timed(...round.slice(1), ...round, ...round);
-  assert.match(history(flapping), /3 leader changes, all like this one: This server lost contact with a majority/);
+  assert.match(history(flapping), /All of the changes were like this one: This server lost contact with a majority/);
 });
 
 const timed = (...lines: string[]): Account | undefined =>

@@ -66,7 +66,7 @@ test("a follower that returns to its leader shows no leader change", () => {
   ];
   for (const account of [timed(...vault, follow("b:1")), timed(...etcd, "raft.node: a1 elected leader b2 at term 7")]) {
     assert.equal(account?.headline.code, "noChanges");
-    assert.match(top(account), /^a:?1 timed out.* Next, get what b(:1|2) logged/);
+    assert.match(top(account), /(^|as the leader\. )a:?1 timed out.* Next, get what b(:1|2) logged/);
   }
   for (const lines of [vault, etcd]) assert.equal(timed(...lines)?.headline.code, "noChanges");
   for (const account of [timed(...vault, follow("c:1")), timed(...etcd, "raft.node: a1 elected leader b2 at term 8")]) {

@@ -79,8 +79,8 @@ const peerOf = ({ peer, fact }: Entry): string => peer?.name ?? fact?.peer ?? "?
 export function uncovered(entries: readonly Entry[], changes: readonly Change[], quoted: ReadonlySet<Entry>): Entry[] {
   const periods = changes
     .filter(({ cause }) => cause.code !== "alreadyLeader")
-    .map(({ evidence, at, to }) => ({
-      from: (evidence[0]?.at ?? at) - margin,
+    .map(({ evidence, at, to, outage }) => ({
+      from: Math.min(evidence[0]?.at ?? at, outage?.from ?? at) - margin,
       until: to === null ? Infinity : (evidence.at(-1)?.at ?? at) + margin,
     }));
   let next = 0;
@@ -136,6 +136,8 @@ export function summaryOf(
     fields,
     quote,
     severity: first === undefined ? 0 : severityOf(first),
+    longest: lines.reduce((longest, line) => Math.max(longest, lengthOf(line)), 0),
+    isUninterpreted: code === "other" || code === "unlisted",
     until: lines.reduce((latest, { time }) => Math.max(latest, time), 0),
     peers: [...new Set(lines.map(peerOf))].filter((peer) => peer !== "?" && peer !== server),
     evidence: cited.slice(0, maxEvidence).sort((a, b) => a.index - b.index),

@@ -14,8 +14,10 @@ import { endingOf, isFiltered, openingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
+import { downtimeOf, leadsWithCount } from "./incident";
 import { LogFile } from "./log-file";
 import { isLeaderChange, mainFinding } from "./main-finding";
+import { outageOf } from "./outage";
 import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
@@ -79,10 +81,13 @@ export class Importer {
     let next = outcome === "failed" || isTrace ? null : main.next;
     if (headline.code === "unknownFormat" && finding !== null) next = { code: "format", fields: {} };
     const aliases = aliasesOf(all, clusters, this.#ownerOf);
+    const opening = openingOf({ outcome, finding, clusters });
     return {
       outcome,
       headline,
-      opening: openingOf({ outcome, finding, clusters }),
+      downtime: headline.code === "changes" ? downtimeOf(clusters) : null,
+      leadsWithCount: leadsWithCount({ headline, opening }),
+      opening,
       finding,
       next,
       aliases,
@@ -188,6 +193,7 @@ export class Importer {
     const { time, at } = this.#lineOf(next?.entry ?? scene.start);
     const [from, to] = [String(cause.fields["from"]) || null, next?.leader.name ?? null];
     const isAmbiguous = previous !== undefined && next !== undefined && mayBeSame(previous.leader, next.leader);
+    const outage = outageOf(scene);
     return {
       from,
       to,
@@ -199,6 +205,7 @@ export class Importer {
       cause,
       certainty: { code: certaintyOf(cause.code), fields: {} },
       example: exampleOf(cause.code),
+      outage: outage ? { ...outage, code: "after", fields: { duration: durationText(outage.length) } } : null,
       notes,
       evidence: evidence.map((entry) => this.#lineOf(entry)),
     };

@@ -1,6 +1,7 @@
 // Picks the event in the logs that their reader most needs to know of, and the log to fetch next.
 
 import type { Account, Cause, Change, ClusterAccount, MainFinding, Warning, WarningAccount } from "./account";
+import { minStall } from "./scene";
 import { severities } from "./severity";
 
 /** Causes that say nothing went wrong, or nothing at all. */
@@ -18,6 +19,9 @@ const stops: readonly Cause[] = ["shutdown", "clusterShutdown"];
 
 /** Warnings that matter even in a cluster with a leader, the gravest first. */
 const grave: readonly Warning[] = ["diskError", "slowDisk", "quorumLost", "lateHeartbeat", "missedTick"];
+
+/** A follower that times out this often has lost touch with the leader. */
+const repeatedCampaigns = 3;
 
 /** These say why there is no leader, while the errors next to them only say that there is none. */
 const blocking: readonly Warning[] = ["noPeers", "notVoter", "staleLog"];
@@ -86,11 +90,15 @@ function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Sub
   };
   const [worst] = [...among(["crash"]), ...among(lesser).filter(isNews)].sort((a, b) => b.severity - a.severity);
   const atLeast = (severity: number): Subject => (worst && worst.severity >= severity ? worst : undefined);
+  const [gravest] = among(count === 0 ? [...grave, "hasLeader"] : grave);
+  const campaigning = among(["timeout"]).find(({ fields }) => Number(fields["n"]) >= repeatedCampaigns);
+  const isSlight = gravest?.code === "lateHeartbeat" && gravest.longest < minStall;
   return (
     commonest(settled.filter(isLeaderChange)) ??
     atLeast(severities.fatal) ??
     commonest(settled) ??
-    among(count === 0 ? [...grave, "hasLeader"] : grave)[0] ??
+    (isSlight ? campaigning : undefined) ??
+    gravest ??
     commonest(changes.filter(({ certainty, to }) => certainty.code !== "open" || to !== null)) ??
     (hasLeader ? undefined : among(blocking)[0]) ??
     atLeast(severities.lasting) ??

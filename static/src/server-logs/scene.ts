@@ -35,6 +35,9 @@ export const lookback = 10_000;
 /** Clocks that NTP keeps in sync differ by much less than this. */
 export const margin = 2000;
 
+/** Shorter stalls don't outlast any usual election timeout. */
+export const minStall = 500;
+
 export const is =
   (...kinds: Kind[]) =>
   (entry: Entry): boolean =>

@@ -3,7 +3,7 @@
 import type { SVGTemplateResult, TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
 
-import type { ServerAccount, Span } from "../../server-logs/account";
+import type { Outage, ServerAccount, Span } from "../../server-logs/account";
 import { durationText } from "../../server-logs/time";
 import type { Translator } from "../../words/i18n";
 
@@ -61,26 +61,38 @@ function lane({ spans }: ServerAccount, from: number, to: number, words: Transla
   });
 }
 
+function shade(x: number, width: number): SVGTemplateResult {
+  return svg`<rect class="outage" x="${x}%" width="${Math.max(minBar, width)}%" y="0" height=${laneHeight} />`;
+}
+
 /** lanes draws the time from `from` to `to`. `mark` is a moment to point out. */
 export function lanes(
   servers: readonly ServerAccount[],
   [from, to]: readonly [number, number],
   words: Translator,
+  outages: readonly Outage[],
   mark?: number,
 ): TemplateResult {
-  const x = mark === undefined ? undefined : (100 * (mark - from)) / (to - from);
+  const place = (at: number): number => (100 * (at - from)) / (to - from);
+  const shades = outages.map((one) => shade(place(one.from), place(one.from + one.length) - place(one.from)));
+  const x = mark === undefined ? undefined : place(mark);
   const cursor = x === undefined ? nothing : svg`<line class="mark" x1="${x}%" x2="${x}%" y1="0" y2=${laneHeight} />`;
   const label = words.t("ui.trace.logs.timeline", { duration: durationText(to - from) });
   const row = (server: ServerAccount): TemplateResult => html`
-    <span>${server.name}</span><svg height=${laneHeight}>${lane(server, from, to, words)}${cursor}</svg>
+    <span>${server.name}</span><svg height=${laneHeight}>${shades}${lane(server, from, to, words)}${cursor}</svg>
   `;
   return html`<div class="lanes" role="img" aria-label=${label}>${servers.map(row)}<small>${label}</small></div>`;
 }
 
-export function legend(words: Translator): TemplateResult {
+export function legend(words: Translator, outages: readonly Outage[]): TemplateResult {
   const item = (state: Span["state"]): TemplateResult => html`
     <li><svg width="24" height=${laneHeight} aria-hidden="true">${bar({ state, term: undefined }, 2, 96, words)}</svg>
       ${stateName(state, words)}</li>
   `;
-  return html`<ul class="key">${(Object.keys(heights) as Span["state"][]).map(item)}</ul>`;
+  const outage = html`
+    <li><svg width="24" height=${laneHeight} aria-hidden="true">${shade(2, 96)}</svg>
+      ${words.t("ui.trace.logs.leaderless")}</li>
+  `;
+  const states = Object.keys(heights) as Span["state"][];
+  return html`<ul class="key">${states.map(item)}${outages.length > 0 ? outage : nothing}</ul>`;
 }

@@ -1,0 +1,97 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { read, sample, stories } from "../testkit/sample-logs";
+import { sentencesOf } from "../views/server-logs/sentences";
+import { en } from "../words/catalogue";
+import { translator } from "../words/i18n";
+
+function title(...logs: string[]): string | undefined {
+  const account = read(...logs);
+  return account && sentencesOf(account, translator(en, "en")).headline;
+}
+
+const changesIn = (logs: string[]) => read(...logs)?.clusters.flatMap(({ changes }) => changes) ?? [];
+const outagesIn = (logs: string[]) => changesIn(logs).flatMap(({ outage }) => (outage ? outage.length / 1000 : []));
+
+const unknown = "These logs don't show how long there was no leader";
+
+/** The seconds in which a client could not write are in testdata/README.md. */
+const runs = {
+  "two-crashes": [[15.9, 1.4], "The logs show 2 leader changes. There was no leader for about 17 s in total."],
+  "followers-killed": [[15.7], "The logs show 1 leader change. There was no leader for about 13.8 s."],
+  "freeze-then-crash": [[27.6, 2.1], `The logs show 2 leader changes. ${unknown} in total.`],
+  "all-frozen": [[17.7], `The logs show 1 leader change. ${unknown}.`],
+  "follower-frozen": [[16.5], `The logs show 1 leader change. ${unknown}.`],
+  "follower-cut-off": [[], "The logs show no leader change."],
+} as const;
+
+function shifted(log: string, hours: number): string {
+  return log.replace(/(?<=\d[T ])\d\d(?=:\d\d:\d\d)/g, (hour) => String(Number(hour) + hours));
+}
+
+function* damagedCopies(log: string): Iterable<string> {
+  const lines = log.split("\n");
+  yield* [shifted(log, 1), shifted(log, -1), ""];
+  for (let i = 1; i < lines.length; i += 7) yield* [lines.slice(i).join("\n"), lines.slice(0, i).join("\n")];
+}
+
+for (const [name, [measured, expected]] of Object.entries(runs)) {
+  const logs = sample(`outages/${name}`);
+
+  test(`${name}: the title counts the changes, and gives a duration only if the logs show all of it`, () => {
+    assert.equal(title(...logs), expected);
+  });
+
+  test(`${name}: a log that is cut, shifted or missing gives no false duration`, () => {
+    for (const [i, log] of logs.entries()) {
+      for (const copy of damagedCopies(log)) {
+        for (const stated of outagesIn(logs.map((one, j) => (i === j ? copy : one)))) {
+          const isClose = (seconds: number) => Math.abs(stated - seconds) <= Math.max(2, seconds / 4);
+          assert.ok(measured.some(isClose), `${stated} s, with this as log ${i + 1}:\n${copy}`);
+        }
+      }
+    }
+  });
+}
+
+test("a crash has a duration although the old leader's log ends with it, or the logs begin just before it", () => {
+  const logs = sample("outages/two-crashes");
+  const rotated = logs.map((log) => log.replace(/^.*T11:30:3[0-8].*\n|^.*T11:30:[12]\d.*\n/gm, ""));
+  assert.deepEqual(outagesIn(rotated), [1.2]);
+  assert.deepEqual(outagesIn(logs.map((log) => log.replace(/^.*T11:30:4[3-9].*\n/gm, ""))), [15.8, 1.2]);
+});
+
+test("trouble that isn't over stays in the title", () => {
+  assert.match(title(...sample("etcd-two-killed")) ?? "", /^The logs end without a known leader/);
+  assert.match(title(...sample("etcd-alarm")) ?? "", /^A NOSPACE alarm/);
+  assert.match(title(...sample("etcd-forced")) ?? "", /--force-new-cluster/);
+  assert.match(title(...sample("etcd-follower-killed")) ?? "", /m2 went silent/);
+});
+
+test("a follower that keeps campaigning matters more than a heartbeat that was slightly late, but less than a stall", () => {
+  const findingWith = (late: string) => {
+    const warning = `{"level":"warn","ts":"2027-01-04T11:31:30.000Z","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","exceeded-duration":"${late}"}\n`;
+    const [leader = "", ...others] = sample("outages/follower-cut-off");
+    return read(leader + warning, ...others)?.finding?.code;
+  };
+  assert.deepEqual([findingWith("8ms"), findingWith("3s")], ["timeout", "lateHeartbeat"]);
+});
+
+test("no sentence about a change makes a server its own opponent", () => {
+  const reelection = [
+    "raft.node: b7 elected leader 3c at term 2",
+    "b7 [term: 2] received a MsgVote message with higher term from 3c [term: 5]",
+    "b7 became follower at term 5",
+    "raft.node: b7 lost leader 3c at term 5",
+    "raft.node: b7 elected leader 3c at term 5",
+  ].map((line) => `raft2026/03/09 10:14:51 INFO: ${line}\n`);
+  assert.equal(changesIn([reelection.join("")]).at(-1)?.cause.code, "peerCampaign");
+  const names = [...Object.keys(stories), ...Object.keys(runs).map((name) => `outages/${name}`)];
+  for (const log of [reelection.join(""), ...names.flatMap(sample)]) {
+    for (const { cause } of changesIn([log])) {
+      if (cause.fields["from"] !== cause.fields["peer"]) continue;
+      const texts = ["cause", "advice"].map((group) => en[`ui.trace.logs.${group}.${cause.code}`]).join(" ");
+      assert.ok(!texts.includes("{from}") || !texts.includes("{peer}"), texts);
+    }
+  }
+});

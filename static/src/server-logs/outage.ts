@@ -1,0 +1,127 @@
+// Measures how long a leader change left the cluster without a leader. A part of an outage would read as the whole, so there is
+// no result unless one server logged both its start and its end. Clock differences then don't affect the length.
+
+import type { Outage } from "./account";
+import { slackOf } from "./clocks";
+import type { Election } from "./elections";
+import type { Entry, Server } from "./fact";
+import type { Scene } from "./scene";
+import { after, is, isCampaign, lookback, margin, minStall, namesLeader } from "./scene";
+
+/** A leader that is known only from the line that reports its loss went down at most this many lines earlier. */
+const linesBeforeLoss = 100;
+
+export function outageOf(scene: Scene): Outage | undefined {
+  const { old, next, servers, warnings } = scene;
+  if (old === undefined || next === undefined) return undefined;
+  // A stalled server logs the start of the trouble only when it is over.
+  if (warnings.some(({ fact }) => (fact?.duration ?? Infinity) >= minStall)) return undefined;
+  if (mayHideLeader(servers, next)) return undefined;
+  const witnesses = [next.leader, ...servers.filter((server) => server !== next.leader)];
+  for (const witness of witnesses) {
+    const start = witness === old ? steppingDown(scene) : leadersDeath(scene, witness);
+    const end = start && endOf(next, witness, start);
+    if (start === undefined || end === undefined || start.stamp === undefined || end.stamp === undefined) continue;
+    return measured(start, end);
+  }
+  return undefined;
+}
+
+/** A majority of servers whose logs end early could have had a leader that no log names. */
+function mayHideLeader(servers: readonly Server[], next: Election): boolean {
+  const endsEarly = ({ entries }: Server): boolean => (entries.at(-1)?.time ?? -Infinity) < next.entry.time - margin;
+  return 2 * servers.filter(endsEarly).length > servers.length;
+}
+
+/** A follower may hear of the new leader much later, so only the win itself or a vote for it marks the end. */
+function endOf(next: Election, { entries }: Server, start: Entry): Entry | undefined {
+  const isVote = (entry: Entry): boolean =>
+    is("vote")(entry) && entry.peer === next.leader && entry.fact?.term === next.term;
+  const isWin = (entry: Entry): boolean => entry === next.entry && entry.server === next.leader;
+  const lines = entries.slice(after(entries, start.index), after(entries, next.entry.index));
+  return lines.find((entry) => isWin(entry) || isVote(entry));
+}
+
+function measured(start: Entry, end: Entry): Outage | undefined {
+  const middleOf = (entry: Entry): number => entry.time + slackOf(entry) / 2;
+  const length = middleOf(end) - middleOf(start);
+  if (length < 0) return undefined;
+  const step = Math.max(100, slackOf(start), slackOf(end));
+  return { from: start.time, length: step * Math.max(1, Math.round(length / step)) };
+}
+
+/** The line in which the leader gave up for want of a majority, unless another server had missed it well before that. */
+function steppingDown(scene: Scene): Entry | undefined {
+  const { old, exit, servers } = scene;
+  if (exit === undefined || !is("quorumLost")(exit)) return undefined;
+  const agrees = (server: Server): boolean => {
+    const earlier = linesOf(scene, server).filter(({ time }) => time < exit.time - margin);
+    const last = earlier.filter((entry) => namesLeader(entry) || isLoss(entry)).at(-1);
+    return beginsBy(server, exit.time) && (last === undefined || namesLeader(last));
+  };
+  return servers.every((server) => server === old || agrees(server)) ? exit : undefined;
+}
+
+/**
+ * The line in which an etcd follower saw the leader's end of their connection close. Every other server must have seen that too,
+ * or have been down. Otherwise, only the witness may have been cut off, or it may have been frozen when the leader died.
+ */
+function leadersDeath(scene: Scene, witness: Server): Entry | undefined {
+  const { old, servers } = scene;
+  const closed = closedConnection(scene, witness);
+  if (old === undefined || closed === undefined) return undefined;
+  const isAtThatTime = ({ time }: Entry): boolean => Math.abs(time - closed.time) < margin;
+  const isStart = (entry: Entry | undefined): boolean => entry !== undefined && is("start")(entry);
+  const oldNext = nextFact(old, closed);
+  const isOldDown = oldNext === undefined || isStart(oldNext);
+  const reconnects = (server: Server, peer: Server): boolean =>
+    linesOf(scene, server).some((entry) => entry.peer === peer && entry.fact?.connected && isAtThatTime(entry));
+  const agrees = (server: Server): boolean => {
+    const own = closedConnection(scene, server);
+    if (own === undefined) return isOldDown && beginsBy(server, closed.time) && isStart(nextFact(server, closed));
+    // If all servers were frozen, their connections to each other have timed out.
+    return isAtThatTime(own) && !reconnects(witness, server) && !reconnects(server, witness);
+  };
+  return servers.every((server) => server === old || server === witness || agrees(server)) ? closed : undefined;
+}
+
+/** The first closed connection to the leader, if the server was still following it then, and never did again. */
+function closedConnection(scene: Scene, server: Server): Entry | undefined {
+  const { old, exit } = scene;
+  const hasRestarted = exit !== undefined && is("start")(exit);
+  let closed: Entry | undefined;
+  let isFollowing = true;
+  for (const entry of linesOf(scene, server)) {
+    const isAboutOld = entry.peer === old && entry.family === "etcd";
+    if (isAboutOld && namesLeader(entry) && entry.fact?.term !== scene.next?.term) {
+      isFollowing = true;
+      closed = undefined;
+    }
+    if (!isFollowing) continue;
+    if (isAboutOld && entry.fact?.failure === "closed") closed ??= entry;
+    if (isAboutOld && entry.fact?.connected && !hasRestarted) closed = undefined;
+    if (isLoss(entry) && entry.time > (closed?.time ?? Infinity) + 2 * lookback) closed = undefined;
+    if (isLoss(entry) || is("start")(entry)) isFollowing = false;
+  }
+  return closed;
+}
+
+const isLoss = (entry: Entry): boolean => is("lostLeader", "timeout")(entry) || isCampaign(entry);
+
+const beginsBy = ({ entries }: Server, time: number): boolean => (entries[0]?.time ?? Infinity) <= time;
+
+/** A server's lines from the old leader's election to the next one. */
+function linesOf({ previous, next }: Scene, { entries }: Server): readonly Entry[] {
+  const first = after(entries, previous?.entry.index ?? -1) - (previous?.earlier ? linesBeforeLoss : 0);
+  return entries.slice(Math.max(0, first), after(entries, next?.entry.index ?? Infinity));
+}
+
+/** A server that was killed at the same moment may have logged a little more. */
+function nextFact({ entries }: Server, since: Entry): Entry | undefined {
+  for (let i = after(entries, since.index); i < entries.length; i++) {
+    const entry = entries[i] as Entry;
+    const isLater = entry.time > since.time + margin && entry.fact !== undefined;
+    if (isLater || is("start")(entry)) return entry;
+  }
+  return undefined;
+}
