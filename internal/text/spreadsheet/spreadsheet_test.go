@@ -1,11 +1,14 @@
 package spreadsheet
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/csv"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -52,6 +55,36 @@ func TestCommaOf(t *testing.T) {
 	} {
 		if got := CommaOf(accepted); got != want {
 			t.Errorf("%s: %c, want %c", accepted, got, want)
+		}
+	}
+}
+
+func TestXLSXEscapes(t *testing.T) {
+	for stored, want := range map[string]string{
+		"13_x000D_":           "13",
+		"a_x0020__x00e9_":     "a é",
+		"_xD842__xDFB7_":      "𠮷",
+		"_x005F_x000D_":       "_x000D_",
+		"li_x12_ a_xZZZZ_ _x": "li_x12_ a_xZZZZ_ _x",
+	} {
+		var file bytes.Buffer
+		archive := zip.NewWriter(&file)
+		err := archive.AddFS(fstest.MapFS{
+			"xl/workbook.xml":            {Data: []byte(`<workbook><sheets><sheet id="r1" name="A_x0020_B"/></sheets></workbook>`)},
+			"xl/_rels/workbook.xml.rels": {Data: []byte(`<Relationships><Relationship Id="r1" Target="s.xml"/></Relationships>`)},
+			"xl/sharedStrings.xml":       {Data: []byte("<sst><si><t>" + stored + "</t></si></sst>")},
+			"xl/s.xml": {Data: []byte(`<worksheet><sheetData><row><c t="s"><v>0</v></c><c t="str"><v>` + stored +
+				`</v></c><c t="inlineStr"><is><r><t>` + stored + `</t></r></is></c></row></sheetData></worksheet>`)},
+		})
+		if err := errors.Join(err, archive.Close()); err != nil {
+			t.Fatal(err)
+		}
+		rows, sheets, err := Read(t.Context(), file.Bytes(), 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.Equal(rows[0].Cells, []string{want, want, want}) || sheets[0] != "A B" {
+			t.Errorf("%s: %q in the sheet %q", stored, rows[0].Cells, sheets[0])
 		}
 	}
 }

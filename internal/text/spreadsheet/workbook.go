@@ -9,9 +9,11 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 
 	"raftplayground/internal/budget"
 )
@@ -118,7 +120,30 @@ func (t *richText) String() string {
 	if t == nil {
 		return ""
 	}
-	return t.Text + strings.Join(t.Runs, "")
+	var text strings.Builder
+	text.WriteString(unescape(t.Text))
+	for _, run := range t.Runs {
+		text.WriteString(unescape(run))
+	}
+	return text.String()
+}
+
+// escapes matches UTF-16 code units in the form _xHHHH_, in which XLSX stores characters that XML can't (ECMA-376, ST_Xstring). Text
+// that only looks like an escape has its first underscore escaped.
+var escapes = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+
+func unescape(text string) string {
+	if !strings.Contains(text, "_x") {
+		return text
+	}
+	return escapes.ReplaceAllStringFunc(text, func(match string) string {
+		var units []uint16
+		for ; match != ""; match = match[len("_xHHHH_"):] {
+			unit, _ := strconv.ParseUint(match[2:6], 16, 16) // the pattern has checked the digits
+			units = append(units, uint16(unit))
+		}
+		return string(utf16.Decode(units))
+	})
 }
 
 func (w workbook) readXLSX(name string) ([]Row, error) {
@@ -161,6 +186,8 @@ func (w workbook) readXLSX(name string) ([]Row, error) {
 				text = texts[index]
 			case "inlineStr":
 				text = cell.Inline.String()
+			case "str": // the result of a formula
+				text = unescape(text)
 			case "", "n":
 				text = plainNumber(text)
 			}
@@ -207,7 +234,7 @@ func (w workbook) visibleSheets() (names, paths []string, err error) {
 		if !isAbsolute {
 			file = path.Join("xl", target)
 		}
-		names = append(names, sheet.Name)
+		names = append(names, unescape(sheet.Name))
 		paths = append(paths, file)
 		if len(names) == maxSheets {
 			break
