@@ -77,7 +77,7 @@ spec:
 ---
 # This uses the cluster's default ingress class. Configure that controller to
 #   - log neither paths nor referrers, in access logs or error logs: the URL of a cluster, a class or a teacher's page grants access to it;
-#   - allow WebSockets that are idle for 30 seconds, and request bodies of 4 MB.
+#   - allow WebSockets that are idle for 30 seconds, and request bodies of 32 MB, so that the playground can explain its own limit.
 # With the Gateway API, replace the Ingress with an HTTPRoute to the Service above.
 apiVersion: networking.k8s.io/v1
 kind: Ingress

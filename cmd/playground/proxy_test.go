@@ -19,6 +19,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/cookiejar"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -339,6 +340,13 @@ func (v *proxied) visit() {
 	student.until(func() bool { return student.now > 20_000_000 })
 	v.ask(nil, http.MethodPost, "/s/"+made.ID+"/do", `{"do":"pause"}`, http.StatusOK)
 
+	// A roster above the playground's largest limit gets the playground's own message.
+	results := v.submit(v.url+v.base+"/assignments", url.Values{"title": {"Week 1"}, "lesson": {"two-leaders"}}).Request.URL
+	refusal := v.submit(v.url+results.Path+"/roster", url.Values{"file": {strings.Repeat("x", 4<<20)}})
+	if !strings.Contains(refusal.text, "The roster is too large") {
+		v.Errorf("a large roster: %s: %.300s", refusal.Status, refusal.text)
+	}
+
 	// A long answer is whole.
 	events := "/s/" + made.ID + "/events"
 	got, want := v.ask(nil, http.MethodGet, events, "", http.StatusOK).text, ""
@@ -404,6 +412,21 @@ func (v *proxied) ask(client *http.Client, method, path, body string, status int
 	}
 	if answer.StatusCode != status {
 		v.Fatalf("%s %s: %s: %.500s\n%s", method, request.URL, answer.Status, text, logs(v.T, v.dir))
+	}
+	return answered{answer, string(text)}
+}
+
+// submit posts a form to a URL, and accepts any status.
+func (v *proxied) submit(to string, form url.Values) answered {
+	v.Helper()
+	answer, err := v.browser().PostForm(to, form)
+	if err != nil {
+		v.Fatal(err)
+	}
+	defer answer.Body.Close()
+	text, err := io.ReadAll(answer.Body)
+	if err != nil {
+		v.Fatal(err)
 	}
 	return answered{answer, string(text)}
 }
