@@ -31,13 +31,15 @@ const (
 	assignmentPrefix = "assignment"
 	rosterPrefix     = "roster"
 	rubricsPrefix    = "rubrics"
+	recheckedPrefix  = "rechecked"
 )
 
 // RecordKey returns an assignment's key in the record store.
 func RecordKey(id string) string { return assignmentPrefix + "." + id }
 
-func rosterKey(id string) string  { return rosterPrefix + "." + id }
-func rubricsKey(id string) string { return rubricsPrefix + "." + id }
+func rosterKey(id string) string    { return rosterPrefix + "." + id }
+func rubricsKey(id string) string   { return rubricsPrefix + "." + id }
+func recheckedKey(id string) string { return recheckedPrefix + "." + id }
 
 // storedAssignment has the students in the same record, so that joining, merging and deleting can't interleave.
 type storedAssignment struct {

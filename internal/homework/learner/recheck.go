@@ -2,6 +2,10 @@ package learner
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -13,9 +17,24 @@ import (
 // Earlier releases could overlook a goal after a rewind. If the learner then reached a later goal of the step, the run
 // that was stored for it proves the overlooked goal too.
 
-// MayLackCredit reports whether Recheck could find anything in a lesson. An outline, as from Each, is enough.
-func (r *Record) MayLackCredit(l *lesson.Lesson) bool {
-	return slices.ContainsFunc(l.Steps, func(step *lesson.Step) bool { return r.mayLackCredit(l, step) })
+// RecheckDigest identifies the work that Recheck would replay in a lesson, and is empty if there is none. An outline, as from Each, is
+// enough: a run is stored when it reaches a new goal, so the goals and their times stand for the runs.
+func (r *Record) RecheckDigest(l *lesson.Lesson) string {
+	var work []byte
+	for _, step := range l.Steps {
+		if !r.mayLackCredit(l, step) {
+			continue
+		}
+		goals := r.step(l.Name, step.ID).Goals
+		for _, goal := range slices.Sorted(maps.Keys(goals)) {
+			work = fmt.Appendln(work, r.ID, l.Name, step.ID, goal, goals[goal].UnixNano())
+		}
+	}
+	if work == nil {
+		return ""
+	}
+	sum := sha256.Sum256(work)
+	return hex.EncodeToString(sum[:8])
 }
 
 func (r *Record) mayLackCredit(l *lesson.Lesson, step *lesson.Step) bool {
@@ -28,15 +47,16 @@ func (r *Record) mayLackCredit(l *lesson.Lesson, step *lesson.Step) bool {
 }
 
 // Recheck replays a learner's stored runs in the unfinished steps of a lesson, and credits the goals that they reach
-// but the record lacks. Such a goal counts from the time when its run was saved. It returns how many there were.
-func (s *Store) Recheck(ctx context.Context, id ID, l *lesson.Lesson) (credited int, err error) {
+// but the record lacks. Such a goal counts from the time when its run was saved. It returns how many there were, and whether
+// it skipped a run that it couldn't replay.
+func (s *Store) Recheck(ctx context.Context, id ID, l *lesson.Lesson) (credited int, skipped bool, err error) {
 	value, err := s.load(ctx, id)
 	if err != nil {
-		return 0, err
+		return 0, false, err
 	}
-	runs, err := s.runsWithUncreditedGoals(ctx, &value.Record, l)
+	runs, skipped, err := s.runsWithUncreditedGoals(ctx, &value.Record, l)
 	if err != nil || len(runs) == 0 {
-		return 0, err
+		return 0, skipped, err
 	}
 	_, err = s.update(ctx, id, nil, func(v *stored) error {
 		credited = 0
@@ -51,7 +71,7 @@ func (s *Store) Recheck(ctx context.Context, id ID, l *lesson.Lesson) (credited 
 		}
 		return nil
 	})
-	return credited, err
+	return credited, skipped, err
 }
 
 // A recheckedRun is a stored run with all the goals that it reaches.
@@ -60,13 +80,12 @@ type recheckedRun struct {
 	saved time.Time
 }
 
-func (s *Store) runsWithUncreditedGoals(ctx context.Context, r *Record, l *lesson.Lesson) ([]recheckedRun, error) {
+func (s *Store) runsWithUncreditedGoals(ctx context.Context, r *Record, l *lesson.Lesson) (runs []recheckedRun, skipped bool, err error) {
 	release, err := s.Slots.AcquireWithin(ctx, slotTimeout)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	defer release()
-	var runs []recheckedRun
 	for _, step := range l.Steps {
 		if !r.mayLackCredit(l, step) {
 			continue
@@ -74,9 +93,13 @@ func (s *Store) runsWithUncreditedGoals(ctx context.Context, r *Record, l *lesso
 		work := r.step(l.Name, step.ID)
 		for _, run := range work.Runs {
 			found, err := replay(budget.With(ctx, budget.Request), r.Variant(l), run)
+			if err != nil { // the lesson may have changed since the run
+				skipped = true
+				continue
+			}
 			// Stars are withheld from a learner who watched the solution, which a run doesn't show.
 			uncredited := slices.DeleteFunc(found, func(goal string) bool { return work.has(goal) || isStar(goal) })
-			if err != nil || len(uncredited) == 0 { // the lesson may have changed since the run
+			if len(uncredited) == 0 {
 				continue
 			}
 			saved := work.savedAt(run)
@@ -84,7 +107,7 @@ func (s *Store) runsWithUncreditedGoals(ctx context.Context, r *Record, l *lesso
 			runs = append(runs, recheckedRun{run, saved})
 		}
 	}
-	return runs, ctx.Err()
+	return runs, skipped, ctx.Err()
 }
 
 func isStar(goal string) bool { return goal == lesson.StarGoal(2) || goal == lesson.StarGoal(3) }
