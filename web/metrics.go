@@ -33,6 +33,9 @@ func (s *Server) limits() []session.Shortage {
 func (s *Server) Figures() Figures {
 	f := Figures{Answers: s.handlers.responses.Read(), Refused: s.handlers.errors.Counts(), Limits: s.limits()}
 	f.RecordFailures, _ = s.records.Failures()
+	if s.isStorageLost() {
+		f.RecordFailures++
+	}
 	if s.countGrades != nil {
 		f.Grades = s.countGrades()
 	}

@@ -63,11 +63,8 @@ var errDataAndCluster = errors.New("-cluster stores data in NATS JetStream and -
 	"leave one of them out (or its variable, PLAYGROUND_CLUSTER or PLAYGROUND_DATA)\n" +
 	"To keep the directory's assignments, grades and other data, first copy them with `playground data import -data DIR -cluster URLS`")
 
-const dataLossCure = "restore the last backup with `playground data restore -cluster URLS FILE`, " +
-	"and start this replica again unless a supervisor does"
-
-// joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. If NATS later
-// loses its data, it calls stop with a jetstream.ErrDataLost. leave is called after the server has stopped.
+// joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. stop is for
+// watchStorage. leave is called after the server has stopped.
 func joinCluster(
 	ctx context.Context, stop context.CancelCauseFunc, c *config, listener net.Listener, manager *session.Manager, log *slog.Logger,
 ) (measured *journal.Measured, leave func(), err error) {
@@ -104,12 +101,7 @@ func joinCluster(
 		return nil, nil, fmt.Errorf("-cluster: %w", err)
 	}
 	c.web.Replicas = &web.Replicas{Directory: replica.Directory, Tunnel: replica.Tunnel, Group: stream.Group, Connected: replica.Connected}
-	go func() {
-		if err := replica.WaitForLoss(ctx); err != nil {
-			log.Error("exiting, because this replica must start over", "error", err, "cure", dataLossCure)
-			stop(err)
-		}
-	}()
+	c.web.StorageLost = watchStorage(ctx, stop, replica, c.web.Records, log)
 	return measured, func() {
 		closeWithTimeout(func() { _ = stream.Close() })
 		replica.Close()

@@ -124,7 +124,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Stored data is damaged, or the server can't read or write it.
+          summary: Stored data is lost or damaged, or the server can't read or write it.
           action: >-
             This won't pass by itself. Search the log for errors with a "cure", which says whether to restore a backup, fix
             permissions, free up space or run the newer version again.

@@ -4,6 +4,7 @@ package records
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,7 +31,8 @@ const (
 //
 // The size limit is enforced here instead of with the stream's MaxBytes, which would reserve that much disk space.
 type stream struct {
-	js jetstream.JetStream
+	js      jetstream.JetStream
+	created time.Time // identifies the stream that was opened: see loss.go
 
 	mu       sync.Mutex
 	used     int64
@@ -39,22 +41,37 @@ type stream struct {
 
 // OpenNATS opens or creates the store in NATS JetStream. It waits for the servers until ctx ends.
 func OpenNATS(ctx context.Context, js jetstream.JetStream, log *slog.Logger) (*Store, error) {
-	err := natsconn.Await(ctx, js, log, func(ctx context.Context) error {
-		_, err := js.Stream(ctx, streamName)
-		if errors.Is(err, jetstream.ErrStreamNotFound) {
-			_, err = natsconn.Create(func(copies int) (jetstream.Stream, error) {
-				return js.CreateStream(ctx, jetstream.StreamConfig{
-					Name: streamName, Description: "Learner records and assignments of the Raft Playground",
-					Subjects: []string{subjectPrefix + ">"}, Storage: jetstream.FileStorage, Replicas: copies, MaxMsgsPerSubject: 1,
-				})
-			})
-		}
+	var info *jetstream.StreamInfo
+	err := natsconn.Await(ctx, js, log, func(ctx context.Context) (err error) {
+		info, err = openStream(ctx, js)
 		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("stream %s: %w", streamName, err)
 	}
-	return newStore(&stream{js: js}, true, log), nil
+	return newStore(&stream{js: js, created: creationTime(info)}, true, log), nil
+}
+
+// openStream creates the stream if it is missing. If several processes do that at once, NATS refuses all but one, because their
+// metadata differs.
+func openStream(ctx context.Context, js jetstream.JetStream) (*jetstream.StreamInfo, error) {
+	opened, err := js.Stream(ctx, streamName)
+	if errors.Is(err, jetstream.ErrStreamNotFound) {
+		opened, err = natsconn.Create(func(copies int) (jetstream.Stream, error) {
+			return js.CreateStream(ctx, jetstream.StreamConfig{
+				Name: streamName, Description: "Learner records and assignments of the Raft Playground",
+				Subjects: []string{subjectPrefix + ">"}, Storage: jetstream.FileStorage, Replicas: copies, MaxMsgsPerSubject: 1,
+				Metadata: map[string]string{createdKey: time.Now().UTC().Format(time.RFC3339Nano)},
+			})
+		})
+	}
+	if errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+		opened, err = js.Stream(ctx, streamName)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return opened.CachedInfo(), nil
 }
 
 func (s *stream) get(ctx context.Context, key string) ([]byte, uint64, error) {
@@ -63,7 +80,7 @@ func (s *stream) get(ctx context.Context, key string) ([]byte, uint64, error) {
 	case err != nil:
 		return nil, 0, err
 	case m == nil:
-		return nil, 0, ErrNotFound
+		return nil, 0, cmp.Or(s.checkSameStream(ctx), ErrNotFound)
 	}
 	return m.Data, m.Sequence, nil
 }
@@ -135,10 +152,15 @@ func (s *stream) purge(ctx context.Context, key string, upTo uint64) error {
 
 func (s *stream) keys(ctx context.Context, prefix string) (keys []string, err error) {
 	err = leaderread.Each(ctx, s.js, streamName, subjectPrefix+prefix+">", func(m *jetstream.RawStreamMsg) error {
-		keys = append(keys, strings.TrimPrefix(m.Subject, subjectPrefix))
+		if m.Subject != markerSubject {
+			keys = append(keys, strings.TrimPrefix(m.Subject, subjectPrefix))
+		}
 		return nil
 	})
-	return keys, err
+	if err != nil {
+		return nil, err
+	}
+	return keys, s.checkSameStream(ctx)
 }
 
 // usage returns the last known value while NATS doesn't reply.

@@ -58,6 +58,8 @@ const workers = 8
 
 // Copy copies everything from one store to another. It logs each record that fails and continues with the next one,
 // unless a store is unavailable or full. The error is nil only if nothing failed.
+//
+// It fails with records.ErrLost if the source is waiting for a restore. A finished copy ends that wait at the destination.
 func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (Report, error) {
 	c := &copier{from: from, to: to, log: log}
 	return c.all(ctx)
@@ -77,6 +79,9 @@ func (c *copier) all(ctx context.Context) (r Report, err error) {
 		r.RestoredAssignments = int(c.restoredAssignments.Load())
 		r.Damaged = slices.SortedFunc(slices.Values(c.damage), byName)
 	}()
+	if err := c.from.Records.CheckLoss(ctx); err != nil {
+		return r, err
+	}
 	// Classes come after clusters, because they refer to them.
 	if err := c.clusters(ctx, &r.Clusters); err != nil {
 		return r, fmt.Errorf("copying clusters: %w", err)
@@ -90,10 +95,16 @@ func (c *copier) all(ctx context.Context) (r Report, err error) {
 	if err := c.records(ctx, &r.Records); err != nil {
 		return r, fmt.Errorf("copying records: %w", err)
 	}
-	switch {
-	case c.failures > 0:
+	if c.failures > 0 {
 		return r, fmt.Errorf("%d of the records couldn't be copied; the log says why", c.failures)
-	case r.Clusters.Failed+r.Classes.Failed+r.Records.Failed > 0:
+	}
+	if err := c.from.Records.CheckLoss(ctx); err != nil { // the replicas may have noticed it during the copy
+		return r, err
+	}
+	if err := c.to.Records.MarkRestored(ctx); err != nil {
+		return r, fmt.Errorf("marking the copy as finished: %w", err)
+	}
+	if r.Clusters.Failed+r.Classes.Failed+r.Records.Failed > 0 {
 		return r, ErrDamaged
 	}
 	return r, nil
