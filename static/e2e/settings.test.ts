@@ -189,7 +189,7 @@ test("a refused value says why, and its control goes back", async ({ still }) =>
   await says(viewer, words("ui.why.readOnly"));
   await shows(viewer, "latency", 10, 20);
   assert.equal(await handles(viewer, "latency").first().inputValue(), "10");
-  await viewer.page.locator("[data-settings]").click();
+  await viewer.page.locator("[data-settings]:visible").click();
   await viewer.page.getByRole("menuitem", { name: words("ui.rules") }).click();
   const rule = viewer.dialog.getByRole("switch").first();
   await rule.click({ force: true });

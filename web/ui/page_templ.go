@@ -91,7 +91,7 @@ func page(d PageData, now picture) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if d.Embed == nil {
-				templ_7745c5c3_Err = clusterHeader(d.Printer, d.header()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = clusterHeader(d.Printer, d.header().withSetup(now.setup(d.Printer))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -301,7 +301,7 @@ func page(d PageData, now picture) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = clusterButton(now.setup(d.Printer)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = clusterButton(now.setup(d.Printer), "unless-in-header").Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

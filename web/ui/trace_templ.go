@@ -262,7 +262,7 @@ func traceStage(p *i18n.Printer, live bool) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				if live {
-					templ_7745c5c3_Err = clusterButton(p.T("ui.cluster")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = clusterButton(p.T("ui.cluster"), "").Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

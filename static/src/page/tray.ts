@@ -1,4 +1,5 @@
-// On a phone, the time bar keeps its panel switches, speed and cluster menu in a tray that opens above it.
+// On a phone, the time bar keeps its panel switches and the cluster's menu in a tray that opens above it. An upright
+// phone also has the speed there.
 
 /** Opens and closes the tray of this button. Choosing something in it closes it, as do Escape and a click elsewhere. */
 export function wireTray(button: HTMLElement): void {
