@@ -49,14 +49,25 @@ test("the bar tells the whole tour, and a click on the partition goes back to it
   assert.ok(split.includes(second));
   assert.deepEqual(await row(v, ".done, .overwritten"), ["x=1 ✓", "x=2 ✓", "x=4 ✓", "x=3 overwritten"]);
 
+  const lost = page.locator("pg-summary .overwritten b");
+  const [line, quick] = await Promise.all(
+    [".to-overwritten", '.done:has-text("x=4") b'].map((one) => page.locator(`pg-summary ${one}`).boundingBox()),
+  );
+  assert.ok(line && quick && line.x < quick.x && line.y >= quick.y + quick.height, "x=3's line passes below x=4");
+  const before = await lost.boundingBox();
+  await lost.click();
+  const sending = lines.map((line) => JSON.parse(line)).find(({ kind, value }) => kind === "invoke" && value === "3");
+  await page.locator(`html:not([data-looking]) pg-transport[data-now="${sending.at}"]`).waitFor();
+  assert.deepEqual(await lost.boundingBox(), before, "a rewind moves nothing");
+
   const partition = await page.locator("pg-summary .broken", { hasText: "cut off" }).boundingBox();
   assert.ok(partition);
   await page.mouse.move(partition.x + partition.width / 2, partition.y + partition.height / 2);
   await page.locator("pg-summary .tip", { hasText: split }).waitFor();
   await page.mouse.down();
+  await page.getByTestId("looking").waitFor({ state: "attached" });
+  assert.equal(await page.getByTestId("looking").isVisible(), false, "the notice waits for the release");
   await page.mouse.up();
-  await v.stream.until("the seek", () => v.stream.sent.find((command) => command.do === "seek"));
-  await v.drawn();
   await page.locator("html:not([data-looking]) pg-summary .veil").waitFor();
   const { state } = await v.keyframe();
   assert.ok(state.cuts.length > 0, "the cluster is partitioned again");

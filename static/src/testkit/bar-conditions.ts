@@ -3,7 +3,16 @@
 
 import type { Micros } from "../wire/protocol";
 import { type Label, wasLostAfterCommit } from "./chart-conditions";
-import { cutsIn, lookOf, type Moment, type RunFacts, type Stretch, serverIn, type WriteFacts } from "./run-facts";
+import {
+  cutsIn,
+  lookOf,
+  type Moment,
+  type RunFacts,
+  type ServerFacts,
+  type Stretch,
+  serverIn,
+  type WriteFacts,
+} from "./run-facts";
 
 const list = String.raw`(S\d(?:, S\d)*)`;
 
@@ -24,14 +33,22 @@ export function leaderLabels(facts: RunFacts, stretch: Stretch): Record<string, 
   const leading = (then: Moment): string => [...new Set([then.leader ?? [], rivalsIn(then)].flat())].sort().join(", ");
   const stranded = (then: Moment): readonly string[] =>
     namesWith(then, "leader").filter((name) => !leading(then).includes(name));
+  const lasted = (seconds: string): boolean => {
+    const length = (Math.min(stretch.end, facts.now.at) - stretch.start) / 1e6;
+    return length >= 1 && Math.abs(length - Number(seconds)) <= (length < 10 ? 0.051 : 0.5);
+  };
+  const isStranded = (all: string): boolean => always((then) => stranded(then).join(", ") === all);
+  const nobodyLeads = (): boolean => always((then) => namesWith(then, "leader").length === 0);
   return {
     leads: { pattern: /^(S\d) leads$/, holds: (name) => always((then) => leading(then) === name) },
     rivals: { pattern: new RegExp(`^${list} lead at once$`), holds: (all) => always((then) => leading(then) === all) },
-    noMajority: {
-      pattern: new RegExp(`^${list} without a majority$`),
-      holds: (all) => always((then) => stranded(then).join(", ") === all),
+    noMajority: { pattern: new RegExp(`^${list} without a majority$`), holds: isStranded },
+    noMajorityFor: {
+      pattern: new RegExp(`^${list} without a majority for (.+) s$`),
+      holds: (all, seconds) => isStranded(all) && lasted(seconds),
     },
-    nobodyLeads: { pattern: /^no leader$/, holds: () => always((then) => namesWith(then, "leader").length === 0) },
+    nobodyLeads: { pattern: /^no leader$/, holds: nobodyLeads },
+    nobodyLeadsFor: { pattern: /^no leader for (.+) s$/, holds: (seconds) => nobodyLeads() && lasted(seconds) },
   };
 }
 
@@ -43,7 +60,12 @@ export function faultLabels(facts: RunFacts, stretch: Stretch): Record<string, L
     const others = then.servers.map(({ Name }) => Name).filter((name) => !minority.includes(name));
     const isCut = (a: string, b: string): boolean => cutsIn(then).includes(`${a} ${b}`);
     const isApart = others.every((a) => minority.every((b) => isCut(a, b) && isCut(b, a)));
-    return isApart && others.length > minority.length && !others.some((a) => others.some((b) => isCut(a, b)));
+    const isWhole = !others.some((a) => others.some((b) => isCut(a, b)));
+    const hasMajority = ({ Voters }: ServerFacts): boolean =>
+      2 * (Voters ?? []).filter((name) => others.includes(name)).length > (Voters ?? []).length;
+    // While a change is on its way, the servers disagree about who votes. A working leader's view is the one that counts.
+    const leader = serverIn(then, then.leader);
+    return isApart && isWhole && (leader ? hasMajority(leader) : then.servers.some(hasMajority));
   };
   return {
     down: {
@@ -73,7 +95,7 @@ export function faultsIn(then: Moment): readonly RegExp[] {
   return [...looks.map((look) => new RegExp(look)), ...(cutsIn(then).length > 0 ? [/cut|partition/] : [])];
 }
 
-/** The bottom row. An outcome is drawn where its request began, or where it happened. */
+/** The bottom row. A request is drawn where it ended, or where it began if it is still waiting. */
 export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label> {
   const isMismatch = (one: WriteFacts): boolean => facts.applied(one)?.reason === "mismatch";
   const losses = (one: WriteFacts): readonly Micros[] =>
@@ -84,14 +106,16 @@ export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label
   };
   const label = (ending: string, holds: (one: WriteFacts) => boolean, when: (one: WriteFacts) => boolean): Label => ({
     pattern: new RegExp(String.raw`^(\w+(?:=\S+?|\?))${ending}$`),
-    holds: (text) =>
-      facts.requests(text).some((one) => !one.workload && (one.invoked === at || when(one)) && holds(one)),
+    holds: (text) => facts.requests(text).some((one) => !one.workload && when(one) && holds(one)),
   });
   const tookEffectHere = (one: WriteFacts): boolean => effectOf(one) === at;
   const wasOverwrittenHere = ({ id }: WriteFacts): boolean => facts.after(at).writes?.[id - 1]?.WasOverwritten === true;
-  const never = (): boolean => false;
+  const isHere =
+    (end: "invoked" | "returned") =>
+    (one: WriteFacts): boolean =>
+      one[end] === at;
   return {
-    asked: label(" …", () => true, never),
+    asked: label(" …", (one) => !hasEnded(facts, one), isHere("invoked")),
     done: label(
       " ✓",
       (one) => effectOf(one) !== undefined && !isMismatch(one) && losses(one).length === 0,
@@ -107,7 +131,7 @@ export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label
     unknown: label(
       ": result unknown",
       (one) => /unknown|expired/.test(one.outcome ?? "") && effectOf(one) === undefined,
-      never,
+      isHere("returned"),
     ),
   };
 }

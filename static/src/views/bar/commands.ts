@@ -11,7 +11,7 @@ export function newCommands({ entries, at, seq }: EventOf<"append">, known: read
   return entries.flatMap(({ index, data }) => {
     const text = data?.value;
     if (text === undefined || known.some((one) => one.text === text)) return [];
-    return { id: -seq, text, index, at, seq, outcome: undefined, isLate: false };
+    return { id: -seq, text, index, at, seq, outcome: undefined };
   });
 }
 

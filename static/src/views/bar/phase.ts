@@ -1,7 +1,9 @@
 // Who leads and what is broken at one moment, as the playback bar tells it.
 
+import { inForce, majority, ofCluster } from "../../run/membership";
 import { workingLeader } from "../../run/reach";
 import type { Server, ServerName, State } from "../../wire/protocol";
+import { sidesOf } from "../ring/sides";
 
 export type Phase = {
   /** The leader that a majority follows. If a broken rule has given one term several leaders, all of them. */
@@ -14,6 +16,9 @@ export type Phase = {
   readonly crashed: readonly ServerName[];
   readonly frozen: readonly ServerName[];
   readonly cuts: State["cuts"];
+  /** In a partition, the servers that aren't on the side with a majority of the voters, or none if no side has one. */
+  readonly cutOff: readonly ServerName[] | undefined;
+  readonly areAllVoters: boolean;
 };
 
 export function phaseOf(state: State): Phase {
@@ -25,25 +30,52 @@ export function phaseOf(state: State): Phase {
     claimants.some((other) => other !== one && other.currentTerm === one.currentTerm);
   const isReplaced = (one: Server): boolean => one.currentTerm < (working?.currentTerm ?? 0);
   const leads = (one: Server): boolean => one === working || (hasRival(one) && !isReplaced(one));
+  const servers = names(() => true);
+  const { voters, votersOutgoing = [] } = working ? inForce(working, state) : ofCluster(state);
+  const electorates = [voters, votersOutgoing].filter((some) => some.length > 0);
   return {
     leaders: names((one) => claimants.includes(one) && leads(one)),
     term: working?.currentTerm,
     stranded: names((one) => claimants.includes(one) && !leads(one)),
-    servers: names(() => true),
+    servers,
     crashed: names(({ status }) => status === "crashed"),
     frozen: names(({ status }) => status === "frozen"),
     cuts: state.cuts,
+    cutOff: cutOffIn(servers, state.cuts, electorates),
+    areAllVoters: electorates.every((some) => some.length === servers.length),
   };
+}
+
+/** A joint configuration has two electorates, and needs a majority of each. */
+function cutOffIn(
+  servers: readonly ServerName[],
+  cuts: State["cuts"],
+  electorates: readonly (readonly ServerName[])[],
+): readonly ServerName[] | undefined {
+  const sides = sidesOf(servers, cuts);
+  if (sides.length === 0) return undefined;
+  const hasMajority = (side: readonly ServerName[]): boolean =>
+    electorates.every((voters) => voters.filter((one) => side.includes(one)).length >= majority(voters.length));
+  const main = electorates.length > 0 ? sides.find(hasMajority) : undefined;
+  return main ? servers.filter((one) => !main.includes(one)) : [];
 }
 
 export function isSamePhase(a: Phase | undefined, b: Phase | undefined): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** Whether a phase begins with something that has a name: a new leader or a new fault. */
+export function hasFaults({ crashed, frozen, cuts }: Phase): boolean {
+  return crashed.length + frozen.length + cuts.length > 0;
+}
+
+export function hasSameFaults(a: Phase, b: Phase | undefined): boolean {
+  const faults = ({ crashed, frozen, cuts }: Phase): string => JSON.stringify([crashed, frozen, cuts]);
+  return b !== undefined && faults(a) === faults(b);
+}
+
+/** Whether a phase begins with something that has a name: a new leader, or other faults. */
 export function hasNews(phase: Phase, before: Phase | undefined): boolean {
   if (before === undefined) return true;
-  const faults = ({ crashed, frozen, cuts }: Phase): number => crashed.length + frozen.length + cuts.length;
   const hasOtherLeaders = String(phase.leaders) !== String(before.leaders);
-  return hasOtherLeaders || faults(phase) > faults(before);
+  return hasOtherLeaders || (hasFaults(phase) && !hasSameFaults(phase, before));
 }

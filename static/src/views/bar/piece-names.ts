@@ -1,28 +1,56 @@
 // What the playback bar calls things, and how they look. Each list of names starts with the whole one.
 
-import type { ServerName } from "../../wire/protocol";
+import type { Micros, ServerName } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { type Sides, sidesOf } from "../ring/sides";
 import type { Mark } from "../spacetime/chart";
-import { markWordings, outcomeTexts } from "../spacetime/wordings";
+import { markWordings } from "../spacetime/wordings";
 import type { Outcome } from "../spacetime/writes";
-import type { Phase } from "./phase";
+import { hasFaults, type Phase } from "./phase";
+import type { Request } from "./request";
+
+type RequestLook = "asked" | "done" | "overwritten";
 
 /** The classes of track.css. Unlike a `note`, a `setting` or an `alarm` keeps its mark without a name. */
 type Look =
-  | ("leads" | "rivals" | "stranded" | "old" | "gap" | "skipped")
+  | ("leads" | "rivals" | "stranded" | "old" | "gap" | "outage" | "skipped")
   | ("broken" | "note" | "setting" | "alarm")
-  | ("asked" | "done" | "overwritten");
+  | (RequestLook | `wait to-${RequestLook}` | "unread");
 
 export type Named = { readonly look: Look; readonly names: readonly string[] };
 
-export function leadershipName(phase: Phase | undefined, { t }: Translator): Named {
+/** A time without a working leader is an outage if it lasts this long. */
+const shortestOutage: Micros = 1_000_000;
+
+/** The length that an outage is named with, in seconds. Undefined if it's too short to be one. */
+function outageSeconds(length: Micros): number | undefined {
+  if (length < shortestOutage) return undefined;
+  const seconds = length / 1_000_000;
+  return Number(seconds.toFixed(seconds < 10 ? 1 : 0));
+}
+
+/** The bar isn't proportional to time, so every name of an outage says how long it was. */
+export function leadershipName(phase: Phase | undefined, length: Micros, { t }: Translator): Named {
   if (phase === undefined) return { look: "skipped", names: [t("ui.track.skipped")] };
   const [leaders, stranded] = [listed(phase.leaders), listed(phase.stranded)];
   if (phase.leaders.length > 1) return { look: "rivals", names: [t("ui.track.rivals", { servers: leaders }), leaders] };
   if (leaders) return { look: "leads", names: [t("ui.track.leads", { server: leaders }), leaders] };
-  if (stranded) return { look: "stranded", names: [t("ui.track.noMajority", { servers: stranded }), stranded] };
-  return { look: "gap", names: [t("ui.track.noLeader")] };
+  const causes = stranded
+    ? [t("ui.track.noMajority", { servers: stranded }), t("ui.track.noMajority.short")]
+    : [t("ui.track.noLeader")];
+  const n = outageSeconds(length);
+  if (n === undefined) return { look: stranded ? "stranded" : "gap", names: causes };
+  const time = t("ui.track.seconds", { n });
+  const names = [
+    ...causes.map((what) => t("ui.track.lasting", { what, time })),
+    t("ui.track.lasting.short", { what: causes.at(-1), time }),
+    time,
+  ];
+  return { look: stranded ? "stranded" : "outage", names };
+}
+
+/** Events that the page has skipped while one leader stayed in office. */
+export function gapName({ t }: Translator): Named {
+  return { look: "unread", names: [t("ui.track.skipped")] };
 }
 
 /** A leader without a majority goes on under its successor. */
@@ -31,46 +59,70 @@ export function oldLeaderName(phase: Phase | undefined, { t }: Translator): Name
   return { look: "old", names: [t("ui.track.noMajority", { servers: listed(phase.stranded) })] };
 }
 
-/** Faults that overlap share a bar. If their names don't all fit, the one that has just been added comes first. */
+/** Faults that overlap share a bar. If their names don't all fit, the bar says what has changed since the one before. */
 export function faultName(phase: Phase | undefined, before: Phase | undefined, words: Translator): Named | undefined {
   const faults = faultsIn(phase, words);
-  if (faults.length === 0) return undefined;
-  const earlier = faultsIn(before, words).map(({ name }) => name);
-  const added = faults.filter(({ name }) => !earlier.includes(name));
-  const sentence = (some: readonly Fault[], form: "name" | "short"): string => some.map((one) => one[form]).join(" · ");
-  const names = [sentence(faults, "name"), sentence(faults, "short")];
-  if (added.length > 0 && added.length < faults.length) {
-    names.push(`+ ${sentence(added, "name")}`, `+ ${sentence(added, "short")}`);
-  }
-  const affected = phase?.servers.filter((one) => faults.some(({ servers }) => servers.includes(one))) ?? [];
-  if (affected.length > 0) names.push(listed(affected));
-  return { look: "broken", names };
+  if (phase === undefined || faults.length === 0) return undefined;
+  const lists = [faults, changesOf(phase, before, words)].filter((list) => list.length > 0);
+  const inForms = (...forms: readonly (keyof Fault)[]): readonly string[] =>
+    lists.flatMap((list) => forms.map((form) => list.map((one) => one[form]).join(" · ")));
+  return { look: "broken", names: [...inForms("name", "short"), ...inForms("counted"), ...inForms("bare")] };
 }
 
-type Fault = { readonly name: string; readonly short: string; readonly servers: readonly ServerName[] };
+/** Empty if nothing was broken before, or if other links are cut now, which "+" would misstate. */
+function changesOf(phase: Phase, before: Phase | undefined, words: Translator): readonly Fault[] {
+  if (before === undefined || !hasFaults(before)) return [];
+  const [wasCut, isCut] = [before.cuts.length > 0, phase.cuts.length > 0];
+  if (wasCut && isCut && String(before.cuts) !== String(phase.cuts)) return [];
+  const without = (all: readonly ServerName[], some: readonly ServerName[]): readonly ServerName[] =>
+    all.filter((one) => !some.includes(one));
+  const news: Phase = {
+    ...phase,
+    crashed: without(phase.crashed, before.crashed),
+    frozen: without(phase.frozen, before.frozen),
+    cuts: wasCut ? [] : phase.cuts,
+  };
+  const added = faultsIn(news, words).map(({ name, short, counted, bare }) => ({
+    name: `+ ${name}`,
+    short: `+${short}`,
+    counted: `+${counted}`,
+    bare: `+ ${bare}`,
+  }));
+  const back = without([...before.crashed, ...before.frozen], [...phase.crashed, ...phase.frozen]);
+  const repairs = [
+    ...(back.length > 0 ? [words.t("ui.track.back", { servers: listed(back) })] : []),
+    ...(wasCut && !isCut ? [words.t("ui.track.healed")] : []),
+  ];
+  return [...added, ...repairs.map((name) => ({ name, short: name, counted: name, bare: name }))];
+}
+
+/** Every form says what is wrong. A lone "S2" would look like a leader, and "2 crashed" like S2. */
+type Fault = { readonly name: string; readonly short: string; readonly counted: string; readonly bare: string };
 
 function faultsIn(phase: Phase | undefined, { t }: Translator): readonly Fault[] {
   if (phase === undefined) return [];
-  const down = (kind: "crashed" | "frozen"): readonly Fault[] => {
-    const servers = phase[kind];
-    if (servers.length === 0) return [];
-    const name = t(`ui.track.${kind}`, { servers: listed(servers) });
-    const counted = t(`ui.track.${kind}`, { servers: t("ui.track.count", { n: servers.length }) });
-    return [{ name, short: servers.length > 1 ? counted : name, servers }];
+  const stopped = (kind: "crashed" | "frozen"): readonly Fault[] => {
+    const { length } = phase[kind];
+    if (length === 0) return [];
+    const servers = listed(phase[kind]);
+    const state = kind === "crashed" ? "down" : "frozen";
+    const short = t(`ui.track.${state}`, { servers });
+    const count = t("ui.track.count", { n: length, all: phase.servers.length });
+    // Readers compare a count with a majority, which only voters are part of.
+    const counted = length > 1 && phase.areAllVoters ? t(`ui.track.${state}`, { servers: count }) : short;
+    return [{ name: t(`ui.track.${kind}`, { servers }), short, counted, bare: t(`ui.track.${state}.bare`) }];
   };
-  const faults = [...down("crashed"), ...down("frozen")];
+  const faults = [...stopped("crashed"), ...stopped("frozen")];
   if (phase.cuts.length === 0) return faults;
-  const sides = sidesOf(phase.servers, phase.cuts);
-  if (sides.length === 0) return [...faults, { name: t("ui.track.cut"), short: t("ui.track.cut"), servers: [] }];
-  const servers = minorityOf(phase.servers, sides);
-  const name = servers.length > 0 ? t("ui.track.cutOff", { servers: listed(servers) }) : t("ui.spacetime.partition");
-  return [...faults, { name, short: t("ui.track.split"), servers }];
-}
-
-/** The servers that a majority can't reach, if that describes all the cuts. */
-function minorityOf(servers: readonly ServerName[], sides: Sides): readonly ServerName[] {
-  const main = sides.find((side) => 2 * side.length > servers.length);
-  return main ? servers.filter((one) => !main.includes(one)) : [];
+  const { cutOff } = phase;
+  if (cutOff === undefined) {
+    const name = t("ui.track.cut");
+    return [...faults, { name, short: name, counted: name, bare: t("ui.track.cut.bare") }];
+  }
+  const name = cutOff.length > 0 ? t("ui.track.cutOff", { servers: listed(cutOff) }) : t("ui.spacetime.partition");
+  const short = cutOff.length > 0 ? t("ui.track.cutOff", { servers: cutOff.join(",") }) : name;
+  const split = t("ui.track.split");
+  return [...faults, { name, short, counted: split, bare: split }];
 }
 
 export function noteName(mark: Mark, words: Translator): Named {
@@ -82,16 +134,32 @@ export function noteName(mark: Mark, words: Translator): Named {
   return { look: isAlarm ? "alarm" : "setting", names: texts };
 }
 
-const requestLooks: Readonly<Record<Outcome["kind"], Look>> = {
-  done: "done",
-  noEffect: "asked",
-  unknown: "asked",
-  overwritten: "overwritten",
-  lost: "overwritten",
+const endings: Readonly<Record<Outcome["kind"] | "pending", { readonly look: RequestLook; readonly sign: string }>> = {
+  pending: { look: "asked", sign: "…" },
+  done: { look: "done", sign: "✓" },
+  noEffect: { look: "asked", sign: "≠" },
+  unknown: { look: "asked", sign: "?" },
+  overwritten: { look: "overwritten", sign: "✕" },
+  lost: { look: "overwritten", sign: "✕" },
 };
 
-export function requestName(text: string, outcome: Outcome | undefined, words: Translator): Named {
-  return { look: outcome ? requestLooks[outcome.kind] : "asked", names: outcomeTexts(text, outcome?.kind, words) };
+export function requestLook({ outcome }: Request): RequestLook {
+  return endings[outcome?.kind ?? "pending"].look;
+}
+
+/** A name never loses its sign, or a reader would give it that of its neighbor. */
+export function requestName({ text, outcome }: Request, { t }: Translator): Named {
+  const kind = outcome?.kind ?? "pending";
+  const { look, sign } = endings[kind];
+  const signed = `${text} ${sign}`;
+  if (kind === "pending" || kind === "done") return { look, names: [signed] };
+  return { look, names: [t(`ui.spacetime.${kind}`, { what: text }), signed] };
+}
+
+/** The line from a request's sending to its name. Only the tip names it. */
+export function waitName(request: Request, { t, ms }: Translator): Named {
+  const time = ms((request.outcome ?? request).at - request.at);
+  return { look: `wait to-${requestLook(request)}`, names: [t("ui.track.waited", { what: request.text, time })] };
 }
 
 function listed(names: readonly ServerName[]): string {

@@ -9,6 +9,4 @@ export type Request = Point & {
   /** Where a command without a client was appended. */
   readonly index?: number;
   outcome: Outcome | undefined;
-  /** Whether it ended in another phase. A check mark at its start would credit the wrong leader, or none. */
-  isLate: boolean;
 };

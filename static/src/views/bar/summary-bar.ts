@@ -1,22 +1,33 @@
 // pg-summary: the run's summary on the playback bar's slider. It shows who led, with faults above and requests below. Its
 // axis isn't proportional to time, so it takes the pointer from the range input: see track.ts.
 
-import { html, type TemplateResult } from "lit-html";
+import { html, nothing, type TemplateResult } from "lit-html";
 
 import { latest } from "../../run/playhead";
 import type { Micros } from "../../wire/protocol";
 import type { Model } from "../model";
 import { same, View } from "../view";
-import { type Piece, piecesOf, tailOf } from "./pieces";
+import type { Piece } from "./piece";
+import { piecesOf, tailOf } from "./pieces";
+import type { Request } from "./request";
 import { spanOf } from "./ruler";
 import { Summary } from "./summary";
 import type { Track } from "./track";
 
-/** A smaller bar, as on a phone, has no names and no requests. */
-const leastForNames = { width: 200, height: 50 };
+/** A narrower bar, as on an upright phone, has no names. track.css makes a bar of this width high enough for them. */
+const leastForNames = 200;
+
+/** A lower bar, as in a low window, has only one lane for requests. */
+const leastForTwoLanes = 60;
+
+/** A press on a request's name becomes a drag once the pointer has moved this many pixels. */
+const slop = 4;
 
 /** The run must grow by this many pixels before the names are fitted again. */
 const refitPx = 4;
+
+/** The name of an outage has its length, so it's renewed this often while the outage goes on. */
+const outageTick: Micros = 100_000;
 
 /** The room for a later part of the run that the page hasn't seen, in the ruler's units. */
 const tailRoom = 12;
@@ -30,10 +41,11 @@ export class SummaryBar extends View {
   readonly #summary = new Summary({ isBuild: this.#isBuild });
   #track: Track | null = null;
   #width = 0;
-  #isPlain = false;
+  /** Without lanes for requests, nothing has a name. */
+  #lanes = 0;
   /** How many of the ruler's units the bar stands for. */
   #span = spanOf(0);
-  /** The last instant that the page has seen. */
+  /** The last instant that the page has seen on this branch. A rewind doesn't change it, or the bar would shift. */
   #end: Micros = 0;
   /** How far the branch had been played when the page came to it. After a rewind and a reload, that is beyond what it knows. */
   #playedTo: Micros = 0;
@@ -44,14 +56,18 @@ export class SummaryBar extends View {
   #placed: readonly number[] = [];
   /** The moment under the pointer during a drag. The page can't show every one of them until it ends. */
   #aimed: Micros | undefined;
+  /** Where a request's name was pressed, until the pointer leaves that spot. */
+  #pressedAt: number | undefined;
   readonly #pen = document.createElement("canvas").getContext("2d");
   readonly #textWidths = new Map<string, number>();
 
   readonly #sizes = new ResizeObserver(([entry]) => {
     const { width = 0, height = 0 } = entry?.contentRect ?? {};
     this.#width = Math.round(width);
-    this.#isPlain = width < leastForNames.width || height < leastForNames.height;
-    this.toggleAttribute("data-plain", this.#isPlain);
+    const isPlain = width < leastForNames;
+    const lanes = height < leastForTwoLanes ? 1 : 2;
+    this.#lanes = isPlain ? 0 : lanes;
+    this.toggleAttribute("data-plain", isPlain);
     this.#measureAgain();
   });
 
@@ -71,8 +87,8 @@ export class SummaryBar extends View {
   }
 
   override draw(model: Model): void {
-    // A lesson hides the bar until the learner explores.
-    if (this.#width > 0) this.#follow(model);
+    // A lesson hides the bar until the learner explores. During a drag, the bar holds still.
+    if (this.#width > 0 && this.#aimed === undefined) this.#follow(model);
     super.draw(model);
     this.glide(model);
   }
@@ -96,9 +112,10 @@ export class SummaryBar extends View {
   }
 
   protected override view(): TemplateResult {
-    const piece = ({ look, left, right, text }: Piece): TemplateResult => {
+    const piece = ({ look, left, right, text, lane }: Piece, i: number): TemplateResult => {
       const edges = `left: ${this.#percent(left)}; right: ${this.#percent(this.#width - (right ?? left))}`;
-      return html`<span class="${look} ${right === undefined ? "open" : ""} ${text && "named"}" .style=${edges}>${text && html`<b>${text}</b>`}</span>`;
+      return html`<span class="${look} ${right === undefined ? "open" : ""} ${text && "named"}" data-lane=${lane ?? nothing}
+        data-index=${i} .style=${edges}>${text && html`<b>${text}</b>`}</span>`;
     };
     return html`
       <div class="rows"><div class="run">${this.#pieces.map(piece)}<i class="veil"></i><i class="head"></i></div></div>
@@ -113,14 +130,14 @@ export class SummaryBar extends View {
   #follow(model: Model): void {
     const { words } = model;
     this.#summary.follow(model);
-    this.#noteEnd(model);
     this.#noteBranch(model);
+    this.#noteEnd(model);
     this.#setSpan(model);
-    const [width, end] = [this.#width, refitPx * Math.floor(this.#x(this.#end) / refitPx)];
-    const inputs = [this.#summary.version, this.#span, width, end, words, this.#hasTail];
+    const progress = Math.floor(this.#x(this.#end) / refitPx);
+    const inputs = [this.#summary.version, this.#span, progress, this.#outageClock, words, this.#hasTail];
     if (same(inputs, this.#fittedFor)) return;
     this.#fittedFor = inputs;
-    const frame = { x: (at: Micros) => this.#x(at), end, width };
+    const frame = { x: (at: Micros) => this.#x(at), now: this.#end, width: this.#width, lanes: this.#lanes };
     const writer = { words, widthOf: (text: string) => this.#widthOf(text) };
     const tail = this.#hasTail ? [tailOf(this.#x(this.#end), this.#x(this.#playedTo), writer)] : [];
     const isForNewcomer = model.hidden?.includes("terms");
@@ -130,7 +147,13 @@ export class SummaryBar extends View {
   #noteBranch({ run, travel, hasStory, control, only }: Model): void {
     if (same([run, travel.branch], this.#playedOn)) return;
     this.#playedOn = [run, travel.branch];
+    this.#end = 0;
     this.#playedTo = hasStory && control && only === undefined ? (travel.end ?? 0) : 0;
+  }
+
+  get #outageClock(): number | undefined {
+    const isOutage = this.#summary.stretches.at(-1)?.phase?.leaders.length === 0;
+    return isOutage ? Math.floor(this.#end / outageTick) : undefined;
   }
 
   get #hasTail(): boolean {
@@ -139,7 +162,8 @@ export class SummaryBar extends View {
 
   /** A recording fills the bar. A live run leaves room to go on. */
   #setSpan(model: Model): void {
-    const length = this.#summary.ruler.place(this.#end) + (this.#hasTail ? tailRoom : 0);
+    const summary = this.#summary;
+    const length = this.#hasTail ? summary.ruler.place(this.#end) + tailRoom : summary.lengthAt(this.#end);
     if (model.only?.length === 0 || this.#isBuild) {
       this.#span = Math.max(1, length);
       return;
@@ -152,8 +176,10 @@ export class SummaryBar extends View {
     this.#span = span;
   }
 
-  #noteEnd({ past, present }: Model): void {
-    this.#end = Math.max(latest(past, present), this.#summary.last);
+  #noteEnd({ past, present, travel }: Model): void {
+    if (this.#aimed !== undefined) return;
+    const beforeRewind = Math.min(this.#end, travel.end ?? 0);
+    this.#end = Math.max(latest(past, present), this.#summary.last, beforeRewind);
   }
 
   #press(event: PointerEvent): void {
@@ -161,15 +187,19 @@ export class SummaryBar extends View {
     this.#track?.setPointerCapture(event.pointerId);
     this.#track?.querySelector("input")?.focus({ preventScroll: true });
     this.#track?.toggleAttribute("data-pointed", true);
-    this.#aim(this.#instantAt(event));
+    const sent = this.#nameAt(event)?.request.at;
+    this.#pressedAt = sent === undefined ? undefined : event.clientX;
+    this.#aim(sent ?? this.#instantAt(event));
   }
 
   #move(event: PointerEvent): void {
+    if (this.#pressedAt !== undefined && Math.abs(event.clientX - this.#pressedAt) < slop) return;
+    this.#pressedAt = undefined;
     const at = this.#instantAt(event);
     if (this.#aimed !== undefined) this.#aim(at);
     const tip = this.querySelector<HTMLElement>(".tip");
     if (tip === null) return;
-    tip.textContent = this.#describe(at);
+    tip.textContent = this.#offer(event) ?? this.#describe(at);
     tip.style.left = this.#percent(this.#x(at));
   }
 
@@ -181,6 +211,7 @@ export class SummaryBar extends View {
   #release(): void {
     const at = this.#aimed;
     this.#aimed = undefined;
+    this.#pressedAt = undefined;
     if (at !== undefined) this.#track?.show(at, false);
   }
 
@@ -193,10 +224,25 @@ export class SummaryBar extends View {
     return [this.model?.words.ms(at), ...[...names].slice(0, mostNamed)].join(" · ");
   }
 
+  /** Over a request's name: what became of it, and where a click goes. */
+  #offer(event: PointerEvent): string | undefined {
+    const [found, words] = [this.#nameAt(event), this.model?.words];
+    if (found === undefined || words === undefined) return undefined;
+    return `${found.name} · ${words.t("ui.track.toSending", { time: words.ms(found.request.at) })}`;
+  }
+
+  /** The request whose name is under the pointer. During a drag, the target is the slider. */
+  #nameAt({ target }: PointerEvent): { readonly name: string; readonly request: Request } | undefined {
+    const element = target instanceof Element ? target.closest<HTMLElement>("[data-index]") : null;
+    const piece = element ? this.#pieces[Number(element.dataset["index"])] : undefined;
+    const [name, request] = [piece?.names[0], piece?.requests?.[0]];
+    return name === undefined || request === undefined ? undefined : { name, request };
+  }
+
   #x(at: Micros): number {
     const end = this.#end;
     const inTail = at > end && this.#playedTo > end ? (at - end) / (this.#playedTo - end) : 0;
-    const place = this.#summary.ruler.place(inTail > 0 ? end : at) + inTail * tailRoom;
+    const place = this.#summary.ruler.place(inTail > 0 ? end : at, end) + inTail * tailRoom;
     return (place / this.#span) * this.#width;
   }
 
@@ -219,7 +265,7 @@ export class SummaryBar extends View {
   }
 
   #widthOf(text: string): number {
-    if (this.#isPlain || this.#pen === null) return Infinity;
+    if (this.#lanes === 0 || this.#pen === null) return Infinity;
     if (this.#textWidths.size === 0) {
       const { fontWeight, fontSize, fontFamily } = getComputedStyle(this);
       this.#pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;

@@ -7,11 +7,13 @@ import test from "node:test";
 
 import { Past } from "../../run/past";
 import { workingLeader } from "../../run/reach";
+import { frameOf } from "../../testkit/bar-layout";
 import { isShort } from "../../testkit/short";
 import type { Event, Micros, State, Travel } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { type Piece, piecesOf } from "./pieces";
+import type { Piece } from "./piece";
+import { piecesOf } from "./pieces";
 import { Summary, summarize } from "./summary";
 
 type Ask = (request: object) => Promise<{ state: State; events: Event[] }>;
@@ -64,9 +66,7 @@ class Run {
 }
 
 function pieces(summary: Summary, width = 900, isForNewcomer = false): readonly Piece[] {
-  const length = summary.ruler.place(summary.last);
-  const x = (at: Micros): number => (width * summary.ruler.place(at)) / length;
-  return piecesOf(summary, { x, end: width, width }, writer, isForNewcomer);
+  return piecesOf(summary, frameOf(summary, width), writer, isForNewcomer);
 }
 
 /** The whole names of the pieces with these looks. */
@@ -118,6 +118,69 @@ test("the playback bar", { skip: isShort }, async (t) => {
     assert.ok(all.every(({ look }) => look !== "overwritten"));
   });
 
+  await t.test("leads a lost write's line past the name of a later write, in another lane", async () => {
+    const run = await new Run(ask).start();
+    const [old, [ally = "", ...rest]] = [run.leader, run.followers];
+    await run.do({ do: "partition", groups: [[old, ally], rest] }, 500);
+    await run.do({ ...write(1), to: old, pinned: true }, 200);
+    await run.do({ ...write(2), to: run.leader }, 200);
+    await run.do({ do: "healAll" }, 300);
+    const summary = summarize(run.past);
+    const row = pieces(summary).filter(({ requests }) => requests);
+    assert.deepEqual(
+      row.map(({ look, text, lane, requests }) => [look, text, lane, requests?.[0]?.at]),
+      [
+        ["done", "x=2 ✓", 0, 1_200_000],
+        ["wait to-overwritten", "", 1, 1_000_000],
+        ["overwritten", "x=1 overwritten", 1, 1_000_000],
+      ],
+    );
+    const narrow = piecesOf(summary, { ...frameOf(summary, 60), lanes: 1 }, writer).filter(({ requests }) => requests);
+    assert.deepEqual(
+      narrow.map(({ look, text }) => `${look} ${text}`),
+      ["overwritten x=1 ✕", "done "],
+      "with room for one name, the lost write gets it",
+    );
+  });
+
+  await t.test("names an outage with its length, and draws the writes that waited through it", async () => {
+    const run = await new Run(ask).start();
+    const down = [run.leader, ...run.followers.slice(0, 2)];
+    for (const server of down) await run.do({ do: "crash", server }, 0);
+    await run.wait(1000);
+    for (const value of [1, 2, 3]) await run.do(write(value), 100);
+    await run.do({ do: "restart", server: down[0] });
+    const summary = summarize(run.past);
+    const all = pieces(summary);
+    const outage = all.find(({ look }) => look === "outage") ?? assert.fail("there is no outage");
+    assert.match(outage.text, /^no leader for 1\.\d s$/);
+    assert.ok(outage.names.every((name) => /1\.\d s$/.test(name)));
+    const lines = all.filter(({ look }) => look === "wait to-done");
+    assert.equal(lines.length, 3);
+    assert.ok(lines.every(({ left, right = 0 }) => left < (outage.right ?? 0) && (outage.right ?? 0) < right));
+    assert.deepEqual(all.find(({ look }) => look === "broken")?.names.slice(2), ["3 of 5 down", "down"]);
+  });
+
+  await t.test("doesn't count learners toward a majority", async () => {
+    const run = await new Run(ask).start();
+    const [leader, [a = "", b = "", c = "", d = ""]] = [run.leader, run.followers];
+    for (const server of [a, b]) await run.do({ do: "demote", server });
+    await run.do({ do: "partition", groups: [`${leader} ${c}`, `${a} ${b} ${d}`].map((side) => side.split(" ")) });
+    assert.deepEqual(names(summarize(run.past), "broken"), [`${a}, ${b}, ${d} cut off`]);
+  });
+
+  await t.test("has room for both the first and the last moments of a long stretch", async () => {
+    const run = await new Run(ask).start();
+    const [victim] = run.followers;
+    await run.do({ do: "crash", server: victim }, 500);
+    await run.do({ do: "restart", server: victim }, 60_000);
+    await run.do({ do: "crash", server: run.leader });
+    const { ruler } = summarize(run.past);
+    const room = (from: number, to: number): number => ruler.place(1000 * to) - ruler.place(1000 * from);
+    assert.ok(room(1000, 1150) > 3, "the catch-up");
+    assert.ok(room(60_000, 61_000) > 1.5, "the second before the crash");
+  });
+
   await t.test("gives a minute of heartbeats little more room than a second, and moves nothing", async () => {
     const run = await new Run(ask).start();
     const summary = summarize(run.past);
@@ -126,12 +189,12 @@ test("the playback bar", { skip: isShort }, async (t) => {
     summary.follow({ past: run.past, travel: {} });
     const [from, second, minute] = [0, 1, 60].map((seconds) => summary.ruler.place(start + seconds * 1_000_000));
     assert.ok(from !== undefined && second !== undefined && minute !== undefined);
-    assert.ok(second < minute && minute - from < 1.2 * (second - from));
+    assert.ok(second < minute && minute - from < 2 * (second - from));
     await run.do({ do: "crash", server: run.leader });
     summary.follow({ past: run.past, travel: {} });
     assert.equal(summary.ruler.place(start + 1_000_000), second);
     for (const at of [0, 1, start, start + 12_345, run.now]) {
-      assert.equal(summary.ruler.instant(summary.ruler.place(at), run.now), at);
+      assert.equal(summary.ruler.instant(summary.ruler.place(at, run.now), run.now), at);
     }
   });
 
@@ -161,7 +224,7 @@ test("the playback bar", { skip: isShort }, async (t) => {
     assert.deepEqual([looks(false), looks(true)], [["broken", "alarm"], ["broken"]]);
   });
 
-  await t.test("names the latest of several faults that don't fit together", async () => {
+  await t.test("names what has changed if several faults don't fit together", async () => {
     const run = await new Run(ask).start();
     const [a, b] = run.followers;
     await run.do({ do: "crash", server: a });
@@ -209,9 +272,14 @@ test("the playback bar", { skip: isShort }, async (t) => {
       assert.deepEqual(names(summary, "leads", "broken", "done", "skipped"), whole);
     });
 
-    await t.test("goes on where the same leader has led throughout", () => {
-      const summary = following([0, 800_000], [1_200_000, run.now]);
-      assert.deepEqual(names(summary, "leads", "broken", "done", "skipped"), whole);
+    await t.test("goes on where the same leader has led throughout, and says that it has skipped events", () => {
+      for (const until of [400_000, 505_000, 800_000]) {
+        const summary = following([0, until], [1_200_000, run.now]);
+        assert.deepEqual(names(summary, "leads", "broken", "done", "asked", "skipped"), whole);
+        assert.equal(pieces(summary).find(({ look }) => look === "unread")?.text, "no details");
+        summary.follow({ past: run.past, run: "a", travel: onBranch });
+        assert.deepEqual(names(summary, "leads", "broken", "done", "asked", "unread"), whole);
+      }
     });
 
     await t.test("reaches back to the start of a run that the page joined late", () => {
@@ -226,10 +294,24 @@ test("the playback bar", { skip: isShort }, async (t) => {
         { id: 2, at: 1_000_000, end: run.now, parent: 1 },
       ];
       const summary = following([0, run.now], [3_000_000, run.now, { branch: 2, branches }]);
-      assert.deepEqual(names(summary, "skipped", "done"), ["no details", "x=1 ✓"]);
+      assert.deepEqual(names(summary, "leads", "skipped"), [`${old} leads`, "no details", `${run.leader} leads`]);
+      assert.deepEqual(names(summary, "done"), ["x=1 ✓", "x=2 ✓"]);
       summary.follow({ past: run.part(3_000_000, run.now), run: "b", travel: { branch: 2, branches } });
-      assert.deepEqual(names(summary, "skipped", "done"), ["no details"]);
+      assert.deepEqual(names(summary, "leads", "skipped"), ["no details", `${run.leader} leads`]);
     });
+  });
+
+  await t.test("stops showing a write as waiting if a workload has pushed its end out of the state", async () => {
+    const run = await new Run(ask).start();
+    await run.do(write(1), 100);
+    await run.do({ do: "workload", clients: 3, rate: 50 }, 2000);
+    const summary = new Summary();
+    const after = (from: Micros, to: Micros): readonly (string | undefined)[] => {
+      summary.follow({ past: run.part(from, to), run: "a", travel: { branch: 1, end: run.now } });
+      return names(summary, "asked", "done", "unread");
+    };
+    assert.deepEqual(after(0, 505_000), ["x=1 …"]);
+    assert.deepEqual(after(2_500_000, run.now), ["no details", "x=1: result unknown"]);
   });
 
   await t.test("has at most one piece of a row in each pixel", async () => {

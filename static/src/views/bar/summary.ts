@@ -7,17 +7,25 @@ import type { Branch, Micros, Travel } from "../../wire/protocol";
 import { type Call, type Chart, chartOf, type Mark, type MarkKind, type Point } from "../spacetime/chart";
 import { type Outcome, outcomeOf } from "../spacetime/writes";
 import { newCommands, outcomeAt } from "./commands";
-import { hasNews, isSamePhase, type Phase, phaseOf } from "./phase";
+import { hasFaults, hasNews, hasSameFaults, isSamePhase, type Phase, phaseOf } from "./phase";
 import type { Request } from "./request";
-import { type Room, Ruler } from "./ruler";
+import { type Fault, type Room, Ruler } from "./ruler";
 
 /** It lasts until the next one. Without a phase, the page hasn't seen its events. */
 export type Stretch = Point & { readonly phase: Phase | undefined };
+
+/** Events that the page has skipped, although it knows who led. It lasts from its point `until` an instant. */
+export type Gap = Point & { until: Micros };
+
+type Step = Point & { readonly take: () => void };
 
 export type Source = { readonly past: Past; readonly run?: string | undefined; readonly travel: Travel };
 
 /** These can't change a phase. */
 const routine: readonly MarkKind[] = ["timeout", "commit", "learned", "truncate", "snapshot", "caughtUp"];
+
+/** The ruler's units for names such as "S1, S2 cut off" and "S1 crashed". */
+const faultRoom = { cutOff: 34, other: 25 };
 
 export class Summary {
   readonly ruler = new Ruler();
@@ -26,6 +34,7 @@ export class Summary {
   requests: Request[] = [];
   /** The actions and violations that take no time. */
   notes: Mark[] = [];
+  gaps: Gap[] = [];
   /** Changes whenever there is something else to draw. */
   version = 0;
   /** The last event that was read. */
@@ -44,12 +53,27 @@ export class Summary {
     return this.#read.at;
   }
 
+  /** The length of the run in the ruler's units, once it has got to an instant. */
+  lengthAt(end: Micros): number {
+    return this.ruler.lengthAt(end, this.#lastFault);
+  }
+
+  /** The bar of the faults at the end of the run, if there are any. */
+  get #lastFault(): Fault | undefined {
+    const phase = this.stretches.at(-1)?.phase;
+    if (phase === undefined || !hasFaults(phase)) return undefined;
+    let first = this.stretches.length - 1;
+    while (hasSameFaults(phase, this.stretches[first - 1]?.phase)) first--;
+    const room = phase.cutOff?.length ? faultRoom.cutOff : faultRoom.other;
+    return { at: this.stretches[first]?.at ?? 0, room };
+  }
+
   /** Takes what the page has learned since the last call. */
   follow(source: Source): void {
     const { past, run, travel } = source;
     const chart = chartOf(past);
     if (chart !== this.#source?.chart || travel.branch !== this.#source.travel.branch) {
-      this.#resume(source);
+      this.#resume(source, chart);
       this.#source = { past, run, travel, chart };
       this.#calls = undefined;
     }
@@ -58,7 +82,7 @@ export class Summary {
   }
 
   /** Keeps what is still true and can't be read again, and goes on from the start of the page's past. */
-  #resume({ past, run, travel }: Source): void {
+  #resume({ past, run, travel }: Source, chart: Chart): void {
     const before = this.#source;
     const shared = before && before.run === run ? sharedUntil(before.travel.branch, travel) : -Infinity;
     const hasGoneBack = past.lastSeq < this.#read.seq && this.#read.at <= (travel.end ?? 0);
@@ -66,23 +90,55 @@ export class Summary {
 
     const base = { at: past.first, seq: past.firstSeq - 1 };
     const isKept = ({ at, seq }: Point): boolean => !past.whole && at < shared && seq <= base.seq;
-    this.#keep(isKept);
+    this.#keep(isKept, Math.min(shared, base.at));
     const phase = phaseOf(past.base);
     const previous = this.stretches.at(-1)?.phase;
     const hasGap = !past.whole && (this.#read.seq < base.seq || shared <= base.at);
     // A fast run skips events all the time. A leader that still has its term has led throughout.
     const isUnchanged = phase.term !== undefined && isSamePhase(phase, previous);
-    if (hasGap && !isUnchanged) {
+    if (hasGap) {
       const at = this.stretches.length === 0 ? 0 : Math.min(this.#read.at, shared, base.at);
-      this.#begin({ at, seq: Math.min(this.#read.seq, base.seq), phase: undefined }, "unknown");
+      const start = { at, seq: Math.min(this.#read.seq, base.seq) };
+      if (isUnchanged) this.#skip(start, base.at);
+      else this.#begin({ ...start, phase: undefined }, "unknown");
+      this.#recall(chart, at, base);
     }
     this.#enter(phase, base);
     this.#read = base;
     this.version++;
   }
 
-  #keep(isKept: (point: Point) => boolean): void {
+  /** Gaps with nothing to draw between them are one. */
+  #skip(start: Point, until: Micros): void {
+    const last = this.gaps.at(-1);
+    if (last && this.ruler.last <= last.until) last.until = until;
+    else this.gaps.push({ ...start, until });
+  }
+
+  /** The state after a gap still lists the latest operations, so some that began or ended in the gap can be drawn. */
+  #recall(chart: Chart, since: Micros, base: Point): void {
+    const steps: Step[] = [];
+    const waiting = new Set(this.requests.filter(({ outcome, index }) => outcome === undefined && index === undefined));
+    chart.calls.visit(since, base.at, (call) => {
+      if (call.isWorkload || call.seq > base.seq) return;
+      const known = this.requests.find(({ id }) => id === call.id);
+      if (!known && call.start < since) return;
+      const request = known ?? requestOf(call);
+      waiting.delete(request);
+      if (!known) steps.push({ ...request, take: () => this.#ask(request) });
+      const outcome = outcomeOf(call);
+      const isInGap = outcome !== undefined && outcome.seq <= base.seq;
+      if (isInGap && isNews(outcome, request)) steps.push({ ...outcome, take: () => this.#end(request, outcome) });
+    });
+    for (const { take } of steps.sort((a, b) => a.at - b.at)) take();
+    // The state lists every operation that is still waiting. The others have ended, and the page can't tell how.
+    for (const request of waiting) request.outcome = { at: request.at, seq: base.seq, kind: "unknown" };
+  }
+
+  #keep(isKept: (point: Point) => boolean, until: Micros): void {
     this.ruler.keep(isKept);
+    for (const gap of this.gaps) gap.until = Math.min(gap.until, until);
+    this.gaps = this.gaps.filter((gap) => isKept(gap) && gap.at < gap.until);
     this.stretches = this.stretches.filter(isKept);
     this.notes = this.notes.filter(({ start, seq }) => isKept({ at: start, seq }));
     this.requests = this.requests.filter(isKept);
@@ -93,7 +149,7 @@ export class Summary {
 
   #readNews(chart: Chart, past: Past): void {
     this.#calls ??= this.#findCalls(chart);
-    const steps: (Point & { readonly take: () => void })[] = [];
+    const steps: Step[] = [];
     for (const mark of this.#newIn(chart.marks)) {
       steps.push({ at: mark.start, seq: mark.seq, take: () => this.#mark(mark, past) });
     }
@@ -104,10 +160,9 @@ export class Summary {
       else if (event && hasCommands) steps.push({ at: event.at, seq, take: () => this.#followCommands(event, past) });
     }
     for (const call of this.#newIn(chart.calls).filter(({ isWorkload }) => !isWorkload)) {
-      const { id, text, start, seq } = call;
-      const request: Request = { id, text, at: start, seq, outcome: undefined, isLate: false };
+      const request = requestOf(call);
       this.#calls.set(request, call);
-      steps.push({ at: start, seq, take: () => this.#ask(request) });
+      steps.push({ ...request, take: () => this.#ask(request) });
     }
     for (const [request, call] of this.#calls) {
       const outcome = outcomeOf(call);
@@ -163,9 +218,11 @@ export class Summary {
   #enter(phase: Phase, point: Point): void {
     const last = this.stretches.at(-1);
     if (last && isSamePhase(phase, last.phase)) return;
-    // A fault that causes an outage gets no room for its name, or the outage would look longer.
-    const room = phase.leaders.length === 0 ? "outage" : hasNews(phase, last?.phase) ? "name" : "change";
+    // A fault that causes an outage gets room for its name only when it ends, or the outage would look longer.
+    const room = phase.leaders.length === 0 ? "delay" : hasNews(phase, last?.phase) ? "name" : "change";
+    const ended = hasSameFaults(phase, last?.phase) ? undefined : this.#lastFault;
     this.#begin({ ...point, phase }, room);
+    if (ended) this.ruler.endFault(ended);
   }
 
   #begin(stretch: Stretch, room: Room): void {
@@ -176,15 +233,12 @@ export class Summary {
 
   #ask(request: Request): void {
     this.requests.push(request);
-    this.#pin(request, "name");
+    this.#pin(request, "delay");
   }
 
   #end(request: Request, outcome: Outcome): void {
-    const stretch = this.stretches.at(-1);
     request.outcome = outcome;
-    request.isLate = outcome.kind !== "unknown" && stretch !== undefined && stretch.seq > request.seq;
-    if (request.isLate) this.#pin(outcome, "name");
-    this.version++;
+    this.#pin(outcome, "outcome");
   }
 
   #pin(point: Point, room: Room): void {
@@ -198,6 +252,10 @@ export function summarize(past: Past): Summary {
   const summary = new Summary();
   summary.follow({ past, travel: {} });
   return summary;
+}
+
+function requestOf({ id, text, start, seq }: Call): Request {
+  return { id, text, at: start, seq, outcome: undefined };
 }
 
 /** A chart that begins later than a request may know less about it. */

@@ -13,10 +13,22 @@ const step: Micros = 1000;
 export class Track extends View {
   override readonly isRead = true;
 
+  /** Whether a drag has begun and not ended. */
+  #isPassing = false;
+
+  override draw(model: Model): void {
+    super.draw(model);
+    const isSeeking = this.#isPassing || model.pending.some((command) => command.do === "seek");
+    if (!isSeeking) document.documentElement.toggleAttribute("data-seeking", false);
+  }
+
   /** Shows a moment, and takes the cluster there unless the pointer is only `passing`. */
   show(at: Micros, passing: boolean): void {
     const { model } = this;
     if (model === undefined) return;
+    this.#isPassing = passing;
+    // A notice that came and went with each drag would move the picture. One that is already there stays.
+    if (!model.looking) document.documentElement.toggleAttribute("data-seeking", true);
     const { first, last } = reachable(model);
     const wanted = Math.max(first, Math.min(at, last));
     // The page keeps only a part of a long run, but the cluster can go to the rest.

@@ -1,5 +1,4 @@
 // Checks what the timeline and the playback bar draw against facts that Go writes about experiments and random runs.
-// CHART_RUNS and CHART_SEED choose more runs, or other ones.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -7,8 +6,9 @@ import { createInterface } from "node:readline";
 import test from "node:test";
 
 import { overwrittenSince } from "../../run/losses";
-import { Past } from "../../run/past";
+import { Past, type Recorded } from "../../run/past";
 import { faultLabels, faultsIn, hasEnded, leaderLabels, requestLabels } from "../../testkit/bar-conditions";
+import { checkLayout, frameOf } from "../../testkit/bar-layout";
 import {
   arrowLabels,
   barLabels,
@@ -25,9 +25,11 @@ import {
 import { type Action, carries, cutsIn, lookOf, RunFacts, requestText, type Stretch } from "../../testkit/run-facts";
 import { isShort } from "../../testkit/short";
 import type { Run } from "../../testkit/story-conditions";
+import { firstSeed, sweepSize } from "../../testkit/sweep";
 import type { ClusterAction } from "../../wire/action-table";
 import { en, enPaxos, inPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
+import { requestName } from "../bar/piece-names";
 import { piecesOf } from "../bar/pieces";
 import { Summary } from "../bar/summary";
 import { reasonMarks } from "../log/marks";
@@ -161,12 +163,12 @@ function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
   }
 }
 
-/** With a pixel for each microsecond and letters of no width, the playback bar has every piece with its whole name. */
+/** With a pixel for each microsecond, the playback bar has every piece. */
 function checkBar(facts: RunFacts, summary: Summary, report: Report): void {
-  const frame = { x: (at: number) => at, end: facts.now.at, width: facts.now.at };
-  const pieces = piecesOf(summary, frame, { ...writer, widthOf: () => -Infinity });
+  const frame = { x: (at: number) => at, now: facts.now.at, width: facts.now.at, lanes: 0 };
+  const pieces = piecesOf(summary, frame, writer);
   const ofRow = (looks: RegExp): typeof pieces => pieces.filter(({ look }) => looks.test(look));
-  for (const { left: at, right: end = Infinity, names } of ofRow(/^(leads|rivals|stranded|old|gap|unseen)$/)) {
+  for (const { left: at, right: end = Infinity, names } of ofRow(/^(leads|rivals|stranded|old|gap|outage)$/)) {
     checkLabel(names[0] ?? "", [leaderLabels(facts, { start: at, end })], report, `from ${at} to ${end}`);
   }
   const faults = ofRow(/^broken$/);
@@ -185,14 +187,43 @@ function checkBar(facts: RunFacts, summary: Summary, report: Report): void {
   for (const { left: at, names } of ofRow(/^(note|setting|alarm)$/)) {
     checkLabel(names[0] ?? "", [markLabels(facts, { at })], report, `on the bar at ${at}`);
   }
-  for (const { left: at, names } of ofRow(/^(asked|done|overwritten)$/)) {
-    checkLabel(names[0] ?? "", [requestLabels(facts, at)], report, `on the bar at ${at}`);
+  for (const request of summary.requests) {
+    const { at } = request.outcome ?? request;
+    const [name = ""] = requestName(request, writer.words).names;
+    checkLabel(name, [requestLabels(facts, at)], report, `on the bar at ${at}`);
   }
   for (const request of (facts.now.writes ?? []).filter(({ workload }) => !workload)) {
     const shown = summary.requests.find(({ id }) => id === request.id);
     const holds = shown !== undefined && (shown.outcome !== undefined) === hasEnded(facts, request);
     report("the bar has each request and its end", holds, JSON.stringify({ shown, request }));
   }
+}
+
+/** The finished rows, in an embed, on a tablet and on laptops. */
+function checkRows(facts: RunFacts, summary: Summary, report: Report): void {
+  const sent = (facts.now.writes ?? []).filter(({ workload }) => !workload);
+  for (const width of [140, 200, 350, 730, 1130]) {
+    for (const lanes of [1, 2]) {
+      const frame = frameOf(summary, width, lanes);
+      checkLayout(piecesOf(summary, frame, writer), sent, frame, writer.widthOf, (kind, holds, what) =>
+        report(kind, holds, `${what} at ${width} px in ${lanes} lanes`),
+      );
+    }
+  }
+}
+
+/** What a page makes of a run of which it gets only every third part, as at high speed. */
+function summaryWithGaps(past: Past): Summary {
+  const summary = new Summary();
+  const parts = 10;
+  const seqAfter = (part: number): number => past.reached(Math.floor((past.last * part) / parts));
+  for (let part = 0; part < parts; part += 3) {
+    const [first, last] = [part === 0 ? past.firstSeq - 1 : seqAfter(part), seqAfter(part + 1)];
+    const seen = new Past(past.stateAfter(first), first);
+    seen.extend(Array.from({ length: last - first }, (_, i) => past.event(first + 1 + i) as Recorded));
+    summary.follow({ past: seen, run: "", travel: { branch: 1, end: past.last } });
+  }
+  return summary;
 }
 
 /** The caption under the log table, right after each overwrite. */
@@ -231,7 +262,9 @@ function check(run: Run, report: Report): void {
     look("folded", 0, 1.2 * end, 1200);
     checkNames(facts, chart, report);
     checkBar(facts, summary, (kind, holds, what) => report(kind, holds, `${what}, known until ${facts.now.at}`));
+    checkRows(facts, summary, report);
     if (share < 1) continue;
+    checkRows(facts, summaryWithGaps(past), (kind, holds, what) => report(`with gaps, ${kind}`, holds, what));
     if (isRandom) look("folded", 0, 1.2 * end, 340);
     if (isRandom) look("true", 0, facts.now.at, 3000);
     const span = 24 * chart.folds.hop;
@@ -261,13 +294,14 @@ function expectedKinds(facts: RunFacts): readonly string[] {
     ...Object.keys(markConditions(facts, 0)).map((kind) => `mark ${kind}`),
     ...labels.map((kind) => `label ${kind}`),
     ...["follower", "learner", "preCandidate", "candidate", "leader", "frozen", "crashed"].map((look) => `bar ${look}`),
+    ...["an outage has its length", "a line leads from a sending to its own name"],
     ...["storm candidate", "storm preCandidate", "band", "call", "arrow", "table overwritten", "table retried"],
   ];
 }
 
 test("all that the timeline and the playback bar draw agrees with Go's facts", { skip: isShort }, async (t) => {
-  const { CHART_RUNS = "30", CHART_SEED = "0" } = process.env;
-  const command = ["run", "../internal/testkit/storyfacts", "-wide", "-runs", CHART_RUNS, "-seed", CHART_SEED];
+  const [wanted, seed] = [sweepSize(120), firstSeed(0)];
+  const command = ["run", "../internal/testkit/storyfacts", "-wide", "-runs", `${wanted}`, "-seed", `${seed}`];
   const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const kinds = new Set<string>();
@@ -287,8 +321,8 @@ test("all that the timeline and the playback bar draw agrees with Go's facts", {
   }
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
-  assert.equal(runs, Number(CHART_RUNS));
-  const isUsual = !process.env["CHART_RUNS"] && !process.env["CHART_SEED"];
+  assert.equal(runs, wanted);
+  const isUsual = seed === 0;
   if (isUsual)
     assert.deepEqual(
       expected?.filter((kind) => !kinds.has(kind)),

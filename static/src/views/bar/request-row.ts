@@ -1,0 +1,224 @@
+// The bottom row of the playback bar. Each request has one mark, where it ended: its name with its sign, or else a dot.
+// If it had to wait, a line leads to its name from its sending. Nothing in a lane overlaps, so a line never passes another
+// request's name.
+
+import type { Micros } from "../../wire/protocol";
+import type { Writer } from "../spacetime/wordings";
+import { type Frame, lastOfEachPixel, type Piece, point } from "./piece";
+import { gapName, requestLook, requestName, waitName } from "./piece-names";
+import type { Request } from "./request";
+import type { Gap, Stretch, Summary } from "./summary";
+
+/** Neighbors in a lane are this many pixels apart, so that a sign is much closer to its own name than to the next. */
+const apart = 10;
+
+/** The space between the names of a list, and between a line and its name. */
+const close = 4;
+
+/** A request that takes this long has waited, even if nothing changed meanwhile. */
+const longWait: Micros = 150_000;
+
+/** A shorter line would be taken for a sign. */
+const shortestLine = 10;
+
+/** Requests that end alike share a dot in each span of this many pixels. */
+const dotPitch = 3;
+
+/** A request, or a list of requests that waited together and ended alike. A list has one line, with a tick for each. */
+type Label = {
+  readonly requests: [Request, ...Request[]];
+  /** Where the first of them ended. */
+  readonly x: number;
+  /** The index of the stretch in which it ended. */
+  readonly stretch: number;
+  readonly hasWaited: boolean;
+};
+
+/** What a name takes up in a lane, including its line. The name itself starts at `left`. */
+type Slot = { readonly lane: number; readonly from: number; readonly left: number; readonly to: number };
+
+export function requestRow(summary: Summary, frame: Frame, writer: Writer): Piece[] {
+  const row = new Row(summary.stretches, frame, writer);
+  // Lost writes are named first, then those that waited. Among equals, the latest comes first.
+  const rank = (label: Label): number => (isLost(label) ? 2 : Number(label.hasWaited));
+  const byRank = labelsOf(summary, frame)
+    .reverse()
+    .sort((a, b) => rank(b) - rank(a));
+  const labels = byRank.flatMap((label) => {
+    row.addName(label);
+    if (row.has(label) || label.requests.length === 1) return label;
+    const singles = label.requests.map((one): Label => ({ ...label, requests: [one], x: frame.x(endOf(one)) }));
+    for (const single of singles) row.addName(single);
+    return singles;
+  });
+  for (const label of labels) row.addLine(label);
+  // A line may have taken its name to another lane, and left room.
+  for (const label of labels.filter(({ hasWaited }) => !hasWaited)) row.addName(label);
+  labels.sort((a, b) => a.x - b.x);
+  const gaps = lastOfEachPixel(summary.gaps, ({ at }) => frame.x(at)).map((gap) => row.addGap(gap));
+  const unnamed = labels.filter((label) => !row.has(label)).flatMap(({ requests }) => requests);
+  return [...gaps, ...labels.flatMap((label) => row.piecesOf(label)), ...dotsOf(unnamed, frame, writer)];
+}
+
+/** In the order in which they ended. */
+function labelsOf({ requests, stretches }: Summary, { x }: Frame): Label[] {
+  const labels: Label[] = [];
+  let stretch = 0;
+  for (const request of [...requests].sort((a, b) => endOf(a) - endOf(b))) {
+    const end = endOf(request);
+    while ((stretches[stretch + 1]?.at ?? Infinity) <= end) stretch++;
+    const hasWaited = end - request.at >= longWait || request.at < (stretches[stretch]?.at ?? 0);
+    const label: Label = { requests: [request], x: x(end), stretch, hasWaited };
+    const last = labels.at(-1);
+    if (last && sharesLine(last, label)) last.requests.push(request);
+    else labels.push(label);
+  }
+  return labels;
+}
+
+function sharesLine(first: Label, next: Label): boolean {
+  const [[a], [b]] = [first.requests, next.requests];
+  const waitedTogether = first.hasWaited && next.hasWaited && b.at < endOf(a);
+  const endAlike = a.outcome?.kind === b.outcome?.kind && first.stretch === next.stretch;
+  return waitedTogether && endAlike;
+}
+
+/** A request that is still waiting is marked where it was sent. */
+function endOf({ at, outcome }: Request): Micros {
+  return outcome?.at ?? at;
+}
+
+function isLost({ requests: [first] }: Label): boolean {
+  return requestLook(first) === "overwritten";
+}
+
+function dotsOf(requests: readonly Request[], { x }: Frame, { words }: Writer): Piece[] {
+  const dots = new Map<string, Piece & { readonly requests: Request[] }>();
+  for (const request of requests) {
+    const left = x(endOf(request));
+    const key = requestLook(request) + Math.floor(left / dotPitch);
+    const dot = dots.get(key) ?? { ...point(requestName(request, words), left), text: "", requests: [] };
+    dot.requests.push(request);
+    dots.set(key, dot);
+  }
+  return [...dots.values()];
+}
+
+/** The lanes, as they fill up. */
+class Row {
+  readonly #slots = new Map<Label | Gap, Slot>();
+  readonly #stretches: readonly Stretch[];
+  readonly #frame: Frame;
+  readonly #writer: Writer;
+
+  constructor(stretches: readonly Stretch[], frame: Frame, writer: Writer) {
+    this.#stretches = stretches;
+    this.#frame = frame;
+    this.#writer = writer;
+  }
+
+  has(label: Label): boolean {
+    return this.#slots.has(label);
+  }
+
+  /** Finds room for the short form of a name, in the highest lane that has any. */
+  addName(label: Label): void {
+    for (let lane = 0; lane < this.#frame.lanes; lane++) {
+      const slot = this.#slotIn(lane, label);
+      if (slot === undefined) continue;
+      this.#slots.set(label, slot);
+      return;
+    }
+  }
+
+  /** A line that would pass another name takes its own name to a free lane. If there is none, it's left out. */
+  addLine(label: Label): void {
+    if (!label.hasWaited || !this.has(label)) return;
+    const from = this.#frame.x(Math.min(...label.requests.map(({ at }) => at)));
+    for (let lane = 0; lane < this.#frame.lanes; lane++) {
+      const slot = this.#slotIn(lane, label);
+      if (slot === undefined || slot.left - close - from < shortestLine) continue;
+      if (this.#roomAround(lane, label.x, label).from > from) continue;
+      this.#slots.set(label, { ...slot, from });
+      return;
+    }
+  }
+
+  /** A gap lies behind the lowest lane. Its name may be longer than it is. */
+  addGap(gap: Gap): Piece {
+    const { x, lanes } = this.#frame;
+    const named = gapName(this.#writer.words);
+    const [name = ""] = named.names;
+    const [lane, left] = [Math.max(0, lanes - 1), x(gap.at)];
+    const to = left + close + this.#writer.widthOf(name);
+    const room = this.#roomAround(lane, left, gap);
+    const fits = room.from <= left && to <= room.to;
+    if (fits) this.#slots.set(gap, { lane, from: left, left, to });
+    return { ...named, left, right: x(gap.until), lane, text: fits ? name : "" };
+  }
+
+  /** A label's line and names. A name is spelled out if the rest of the lane leaves room for that. */
+  piecesOf(label: Label): Piece[] {
+    const slot = this.#slots.get(label);
+    if (slot === undefined) return [];
+    const { words, widthOf } = this.#writer;
+    const { requests } = label;
+    const { lane } = slot;
+    const whole = this.#texts(label, "whole");
+    const fitsWhole = slot.left + this.#widthOf(whole) <= this.#roomAround(lane, slot.left, label).to;
+    const texts = fitsWhole ? whole : this.#texts(label, "short");
+    const lineEnd = slot.left - close;
+    const lines: Piece[] = [];
+    const names: Piece[] = [];
+    let left = slot.left;
+    for (const [i, request] of requests.entries()) {
+      const sent = this.#frame.x(request.at);
+      const text = texts[i] ?? "";
+      if (slot.from < slot.left && sent < lineEnd) {
+        lines.push({ ...waitName(request, words), left: sent, right: lineEnd, text: "", lane, requests: [request] });
+      }
+      names.push({ ...point(requestName(request, words), left), text, lane, requests: [request] });
+      left += widthOf(text) + close;
+    }
+    return [...lines, ...names];
+  }
+
+  /**
+   * A name may move left for as long as it covers its instant. It stays out of an earlier stretch, where a check mark
+   * would credit the wrong leader, and if it can, out of a later one. A lost write credits nobody, and may move further.
+   */
+  #slotIn(lane: number, label: Label): Slot | undefined {
+    const { x } = this.#frame;
+    const width = this.#widthOf(this.#texts(label, "short"));
+    const room = this.#roomAround(lane, label.x, label);
+    const [own, next] = [this.#stretches[label.stretch], this.#stretches[label.stretch + 1]];
+    const stretchStart = own && !isLost(label) ? x(own.at) : 0;
+    const earliest = Math.max(room.from, label.x - width - apart, stretchStart);
+    const latest = Math.min(label.x, room.to - width);
+    if (earliest > latest) return undefined;
+    const left = Math.max(earliest, Math.min(latest, next ? x(next.at) - width : Infinity));
+    return { lane, from: left, left, to: left + width };
+  }
+
+  /** The free part of a lane between the slots that start before `x` and the others. */
+  #roomAround(lane: number, x: number, owner: Label | Gap): { readonly from: number; readonly to: number } {
+    let [from, to] = [0, this.#frame.width];
+    for (const [other, slot] of this.#slots) {
+      if (other === owner || slot.lane !== lane) continue;
+      if (slot.from < x) from = Math.max(from, slot.to + apart);
+      else to = Math.min(to, slot.from - apart);
+    }
+    return { from, to };
+  }
+
+  #texts({ requests }: Label, form: "whole" | "short"): readonly string[] {
+    return requests.map((request, i) => {
+      const name = requestName(request, this.#writer.words).names.at(form === "whole" ? 0 : -1) ?? "";
+      return i < requests.length - 1 ? `${name},` : name;
+    });
+  }
+
+  #widthOf(texts: readonly string[]): number {
+    return texts.reduce((sum, text) => sum + this.#writer.widthOf(text) + close, -close);
+  }
+}
