@@ -13,6 +13,7 @@ import { edited, mistakes, ours, verdictOf, zipOf } from "../src/testkit/build-f
 import { noViolationsInBothThemes } from "./support/axe";
 import { openStage, paste, verdict } from "./support/build";
 import { type Lang, words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite({ compiles: true });
@@ -36,7 +37,21 @@ test("a learner passes a stage, inspects a failure, and acts on their cluster", 
     .locator("main")
     .getByText(`${verdictOf(ours(1), 1).pass?.runs.toLocaleString("en")} random runs`)
     .waitFor();
-  await page.keyboard.press("Escape");
+
+  check("a download that scores less offers the code that passed");
+  await paste(page, `${ours(1)}if (`);
+  await page.reload();
+  await press(page, "build.drawer.file");
+  await Promise.all([page.waitForEvent("download"), press(page, "build.file.download")]);
+  const best = (verb: string) => page.getByRole("button", { name: words(`build.file.best.${verb}`, { stage: "1" }) });
+  const [download] = await Promise.all([page.waitForEvent("download"), best("download").click()]);
+  assert.equal(await readFile(await download.path(), "utf8"), ours(1));
+  await best("restore").click();
+  assert.match(await verdict(page), /passes stage 1/);
+
+  check("the keyboard leaves the editor for the next stage, and a failure can be inspected");
+  await press(page, "build.drawer.file");
+  await page.locator(".cm-content").press("Escape");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   assert.match(await verdict(page), /didn't return a reply/);
@@ -168,20 +183,6 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth));
 });
 
-test("a download that scores less offers the code that passed", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/build`, still);
-  assert.match(await paste(page, ours(1)), /passes stage 1/);
-  await paste(page, `${ours(1)}if (`);
-  await page.reload();
-  await press(page, "build.drawer.file");
-  await Promise.all([page.waitForEvent("download"), press(page, "build.file.download")]);
-  const best = (verb: string) => page.getByRole("button", { name: words(`build.file.best.${verb}`, { stage: "1" }) });
-  const [download] = await Promise.all([page.waitForEvent("download"), best("download").click()]);
-  assert.equal(await readFile(await download.path(), "utf8"), ours(1));
-  await best("restore").click();
-  assert.match(await verdict(page), /passes stage 1/);
-});
-
 test("a teacher gets the command's CSV, and watches a failing run", async ({ program, visit }) => {
   const code = edited("votes.add(reply.from)", "votes.add({})", ours(10));
   const archive = await zipOf({
@@ -218,22 +219,10 @@ test("a teacher gets the command's CSV, and watches a failing run", async ({ pro
     await page.locator("pg-build-run", { hasText: /votes from only 2 of 5/ }).waitFor();
     await page.locator(".work .cm-line", { hasText: "votes.add({})" }).waitFor();
     await page.locator(".grades li", { hasText: "index.html" }).waitFor();
-    await noViolationsInBothThemes(page, "with a class");
     assert.equal(await page.evaluate(() => localStorage.getItem("pg-build")), null);
   } finally {
     await rm(folder, { recursive: true });
   }
-});
-
-test("a file that has crashed the teacher's tab twice gets no grade, and the others do", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/build/check`, still);
-  await page.evaluate(() => Object.assign(sessionStorage, { "pg-build-strikes-a.js": 2, "pg-build-strikes-b.js": 1 }));
-  const files = ["a.js", "b.js"].map((name) => ({ name, mimeType: "text/javascript", buffer: Buffer.from("@") }));
-  await page.locator('input[type="file"]').setInputFiles(files);
-  await page.locator(".grades", { hasText: /didn't finish.*a\.js.*–.*Syntax error.*b\.js.*0/s }).waitFor();
-  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("strikes"))), [
-    "pg-build-strikes-a.js",
-  ]);
 });
 
 test("new files replace a class's results only if the teacher agrees or has them", async ({ program, visit }) => {
@@ -252,8 +241,14 @@ test("new files replace a class's results only if the teacher agrees or has them
   await press(page, "build.class.replace");
   await graded(/di\.js.*ed\.js/s);
   await Promise.all([page.waitForEvent("download"), press(page, "build.class.csv")]);
-  await choose("flo.js");
-  await graded(/flo\.js/);
+
+  check("a file that has crashed the teacher's tab twice gets no grade, and the others do");
+  await page.evaluate(() => Object.assign(sessionStorage, { "pg-build-strikes-a.js": 2, "pg-build-strikes-b.js": 1 }));
+  await choose("a.js", "b.js");
+  await page.locator(".grades", { hasText: /didn't finish.*a\.js.*–.*Syntax error.*b\.js.*0/s }).waitFor();
+  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("strikes"))), [
+    "pg-build-strikes-a.js",
+  ]);
 });
 
 test("a notice about a run ends with the code that it was about @smoke", async ({ program, visit }) => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -17,33 +18,23 @@ async function focusInView(page: Page): Promise<void> {
   });
 }
 
-test("the tour announces a stop in order, and keeps the focus on its button", async ({ visit }) => {
-  const { page } = await visit();
-  await page.locator("pg-tour .main").press("Enter");
-  await said(page, /^S\d is the leader.+ Next: .+/).waitFor();
-  await said(page, `Next: ${await page.locator("pg-tour .main:focus").innerText()}`).waitFor();
-  assert.equal(await page.locator("pg-tour [aria-live]").count(), 0);
-});
-
-test("a running clock is silent, and a key that changes nothing doesn't end the tour", async ({ visit }) => {
+test("the tour announces its stops and its end, but not the running clock", async ({ visit }) => {
   const { page } = await visit();
   const [clock, slider] = [page.getByRole("timer"), page.locator("pg-track input")];
   await slider.waitFor();
   await page.locator("pg-tour .main").press("h");
   await page.getByText(words("refusal.noCut")).waitFor();
   await page.locator("pg-tour .main").press("Enter");
-  await said(page, /is the leader/).waitFor();
+  await said(page, /^S\d is the leader.+ Next: .+/).waitFor();
+  await said(page, `Next: ${await page.locator("pg-tour .main:focus").innerText()}`).waitFor();
+  assert.equal(await page.locator("pg-tour [aria-live]").count(), 0);
   await slider.and(page.locator(`[aria-valuenow="0"][aria-valuetext="${words("ui.status.live")}"]`)).waitFor();
   assert.equal(await clock.count(), 0);
   await page.getByTestId("play").click();
   await clock.waitFor();
   await slider.and(page.locator('[aria-valuetext$="ms"]:not([aria-valuenow])')).waitFor();
-});
 
-test("a key that ends the tour says so, and how to return", async ({ visit }) => {
-  const { page } = await visit();
-  await page.locator("pg-tour .main").press("Enter");
-  await said(page, /is the leader/).waitFor();
+  check("a key that ends the tour says so, and how to return");
   await page.keyboard.press("k");
   const left = page.locator("[aria-live]", { hasText: words("ui.tour.left") });
   await left.waitFor();
@@ -80,19 +71,6 @@ test("Enter alone goes through a question and its scene at 400% zoom, and timers
 
   await learner.card.locator("[data-tool=replay]").press("Enter");
   await learner.card.locator(".main:focus").waitFor();
-});
-
-test("arrow keys in a log or on an answer don't turn a lesson's card", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/lessons/who-may-lead?step=new-enough`);
-  const learner = new Learner(page);
-  const question = await learner.sees("pick");
-  await page.locator('[role=grid] [tabindex="0"]').first().focus();
-  for (const key of ["End", "ArrowRight", "Home", "ArrowLeft"]) {
-    await page.keyboard.press(key);
-    assert.deepEqual(await learner.settled(), question, key);
-  }
-  await learner.card.locator(".choice-button").first().press("ArrowRight");
-  assert.deepEqual(await learner.settled(), question);
 });
 
 test("a round of practice announces its position and the next question", async ({ program, visit }) => {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { Session } from "./support/playground";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 
@@ -108,7 +109,7 @@ test("a prediction card is the poll: students answer on it, and the teacher need
 });
 
 test("a typed name is kept without pressing its button, and numeric answers stay apart from their counts", async ({ program, visit }) => {
-  const { follow, does } = await taughtStep(program, "crash");
+  const { teach, follow, does } = await taughtStep(program, "crash");
   const { page } = await visit(follow, PHONE);
   await does({ do: "ask", question: { kind: "text", text: "How many may fail?", options: ["1", "2", "3"], right: 1 } });
   await page.locator(".name input").fill("Ann");
@@ -124,6 +125,21 @@ test("a typed name is kept without pressing its button, and numeric answers stay
   await page.getByRole("button", { name: words("ui.class.try") }).tap();
   await page.waitForURL("**/class/*/s/*");
   await page.locator("span.name bdi", { hasText: "Ann" }).waitFor();
+
+  check("a student who works alone is told each time the class moves on");
+  await does({ do: "clear" });
+  const moveTo = (step: string): Promise<Response> =>
+    fetch(`${teach}/lesson`, { method: "POST", body: new URLSearchParams({ lesson: "one-leader", step }), redirect: "manual" });
+  await page.getByRole("link", { name: words("ui.class.back") }).waitFor();
+  const notice = page.locator(".room .shown", { hasText: words("ui.class.moved") });
+  assert.equal(await notice.count(), 0);
+  await moveTo("two");
+  await notice.getByRole("button", { name: words("ui.class.moved.stay") }).tap();
+  await notice.waitFor({ state: "detached" });
+  await moveTo("drift");
+  await notice.getByRole("link", { name: words("ui.class.back") }).tap();
+  await page.locator('pg-player[data-step="drift"]').waitFor();
+  assert.equal(await notice.count(), 0);
 });
 
 test("in a lesson, Close and play closes the poll and shows who wins, and the lesson goes on from its card", async ({ program, visit }) => {
@@ -142,33 +158,34 @@ test("in a lesson, Close and play closes the poll and shows who wins, and the le
   await teacher.page.locator(`pg-player[data-spot="${spot}"]`).waitFor();
 });
 
-test("a student who works alone is told each time the class moves on", async ({ program, visit }) => {
-  const { teach, follow } = await taughtStep(program, "crash");
-  const moveTo = (step: string): Promise<Response> =>
-    fetch(`${teach}/lesson`, { method: "POST", body: new URLSearchParams({ lesson: "one-leader", step }), redirect: "manual" });
-  const { page } = await visit(follow, PHONE);
-  await page.getByRole("button", { name: words("ui.class.try") }).tap();
-  await page.getByRole("link", { name: words("ui.class.back") }).waitFor();
-  const notice = page.locator(".room .shown", { hasText: words("ui.class.moved") });
-  assert.equal(await notice.count(), 0);
-  await moveTo("two");
-  await notice.getByRole("button", { name: words("ui.class.moved.stay") }).tap();
-  await notice.waitFor({ state: "detached" });
-  await moveTo("drift");
-  await notice.getByRole("link", { name: words("ui.class.back") }).tap();
-  await page.locator('pg-player[data-step="drift"]').waitFor();
-  assert.equal(await notice.count(), 0);
-});
-
-test("who wins while a leader stands well: one press crashes it, and the question goes on", async ({ program, visit }) => {
+test("who wins is asked of the moment that the teacher looks at", async ({ program, visit }) => {
   const { session } = await program.still({ servers: 3 });
+  await session.runTo("a leader", ({ servers }) => servers.find(({ role }) => role === "leader"));
+  const { state } = await session.keyframe();
+  const { teach, follow } = await taught(program, session);
+  const [teacher, ann] = [await visit(teach, { viewport: { width: 1280, height: 720 } }), await visit(follow)];
+  teacher.drive(session);
+  await teacher.paused();
+  for (let back = 0; (await teacher.page.locator('pg-ring [data-role="leader"]').count()) > 0; back++) {
+    assert.ok(back < 100, "there was no leader once");
+    await teacher.press("ArrowLeft");
+    await teacher.drawn();
+  }
+  await teacher.button("ui.class.wins").click();
+  await ann.page.locator(".question").waitFor();
+  await ann.page.locator('pg-ring [data-role="leader"]').waitFor({ state: "detached" });
+  assert.ok((await session.keyframe()).state.now < state.now, "the cluster itself is there");
+  await teacher.act({ do: "speed", x: 1 });
+  await teacher.button("ui.class.closePlay").click();
+  const winner = state.servers.find(({ role }) => role === "leader")?.server ?? "";
+  await ann.page.locator(".question .right", { hasText: winner }).waitFor();
+
+  check("who wins while a leader stands well: one press crashes it, and the question goes on");
+  await teacher.act({ do: "pause" });
   const { server: first } = await session.runTo("a leader that all obey", ({ servers }) => {
     const leader = servers.find(({ role }) => role === "leader");
     return leader !== undefined && servers.every(({ currentTerm, role }) => currentTerm === leader.currentTerm && role !== "candidate") ? leader : undefined;
   });
-  const { teach, follow } = await taught(program, session);
-  const [teacher, ann] = [await visit(teach, { viewport: { width: 1280, height: 720 } }), await visit(follow)];
-  teacher.drive(session);
   await teacher.paused();
   await teacher.button("ui.class.wins").click();
   await ann.page.locator(".question button").first().click();
@@ -204,27 +221,4 @@ test("who wins while a leader stands well: one press crashes it, and the questio
   await teacher.dialog.locator('.answer[data-code="blocked"]').waitFor();
   await teacher.dialog.getByRole("button", { name: words("ui.menu.restart", { server: "S1" }) }).first().click();
   await teacher.server("S1", '[data-status="up"]').waitFor();
-});
-
-test("who wins is asked of the moment that the teacher looks at", async ({ program, visit }) => {
-  const { session } = await program.still({ servers: 3 });
-  await session.runTo("a leader", ({ servers }) => servers.find(({ role }) => role === "leader"));
-  const { state } = await session.keyframe();
-  const { teach, follow } = await taught(program, session);
-  const [teacher, ann] = [await visit(teach), await visit(follow)];
-  teacher.drive(session);
-  await teacher.paused();
-  for (let back = 0; (await teacher.page.locator('pg-ring [data-role="leader"]').count()) > 0; back++) {
-    assert.ok(back < 100, "there was no leader once");
-    await teacher.press("ArrowLeft");
-    await teacher.drawn();
-  }
-  await teacher.button("ui.class.wins").click();
-  await ann.page.locator(".question").waitFor();
-  await ann.page.locator('pg-ring [data-role="leader"]').waitFor({ state: "detached" });
-  assert.ok((await session.keyframe()).state.now < state.now, "the cluster itself is there");
-  await teacher.act({ do: "speed", x: 1 });
-  await teacher.button("ui.class.closePlay").click();
-  const winner = state.servers.find(({ role }) => role === "leader")?.server ?? "";
-  await ann.page.locator(".question .right", { hasText: winner }).waitFor();
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 
@@ -50,8 +51,11 @@ const LONG = {
 
 test("in a lesson on a phone, nothing lies over the answers to a question", async ({ program, visit }) => {
   const { follow, does } = await taught(program, { lesson: "one-leader" });
-  const { page, button } = await visit(follow, PHONE).then((ann) => ({ page: ann.page, button: ann.button.bind(ann) }));
-  await button("ui.class.try").tap();
+  const ann = await visit(follow, PHONE);
+  const { page } = ann;
+  await ann.button("ui.class.try").tap();
+  await page.waitForURL("**/class/*/s/*");
+  const own = new URL(page.url()).pathname.split("/").at(-1);
   await page.locator(".room a", { hasText: words("ui.class.back") }).tap();
   await page.locator(".room a", { hasText: words("ui.class.mine.on") }).waitFor();
   const answers = page.locator(".question button");
@@ -66,15 +70,25 @@ test("in a lesson on a phone, nothing lies over the answers to a question", asyn
   }
   await page.setViewportSize({ width: 360, height: 640 });
   assert.deepEqual(await covered(answers), [], "on a small phone");
+
+  check("a student who is watching when the class ends finds their own cluster again");
+  await does({ do: "dismiss" });
+  await ann.page.locator(".room", { hasText: words("ui.class.over") }).waitFor();
+  await ann.page.locator(".room a", { hasText: words("ui.class.mine.on") }).tap();
+  await ann.page.waitForURL(`**/s/${own}`);
+  await ann.connection("open");
 });
 
 test("the result of a question stands there once, and leaves room for the cluster", async ({ program, visit }) => {
   const { follow, does } = await taught(program, { servers: 5 });
-  const [phone, laptop] = [await visit(follow, PHONE), await visit(follow, { viewport: { width: 1366, height: 768 } })];
-  for (const [student, own] of [[phone, false], [phone, true], [laptop, false], [laptop, true]] as const) {
-    const { page } = student;
+  const student = await visit(follow, PHONE);
+  const { page } = student;
+  const laptop = { width: 1366, height: 768 };
+  for (const own of [false, true]) {
     if (own) await student.button("ui.class.try").click();
-    for (const question of [WHY, LONG]) {
+    for (const [viewport, question] of [[laptop, WHY], [laptop, LONG], [PHONE.viewport, WHY], [PHONE.viewport, LONG]] as const) {
+      check(`${question.options[0]}, at ${viewport.width} px, on ${own ? "their own" : "the teacher's"} cluster`);
+      await page.setViewportSize(viewport);
       await does({ do: "ask", question });
       await page.locator(".question button", { hasText: question.options[0] ?? "" }).waitFor();
       await does({ do: "close" });
@@ -85,33 +99,6 @@ test("the result of a question stands there once, and leaves room for the cluste
       assert.ok(ring.height >= 150 && ring.top >= bar.bottom && card.bottom <= clock.top + 1, `the cluster from ${ring.top} to ${ring.bottom}, below ${bar.bottom} and above ${clock.top}`);
     }
   }
-});
-
-test("who watches when the class ends finds their own cluster again", async ({ program, visit }) => {
-  const { follow, does } = await taught(program, { servers: 3 });
-  const ann = await visit(follow, PHONE);
-  await ann.button("ui.class.try").tap();
-  await ann.page.waitForURL("**/class/*/s/*");
-  const own = new URL(ann.page.url()).pathname.split("/").at(-1);
-  await ann.page.locator(".room a", { hasText: words("ui.class.back") }).tap();
-  await ann.page.locator(".room a", { hasText: words("ui.class.mine.on") }).waitFor();
-  await does({ do: "dismiss" });
-  await ann.page.locator(".room", { hasText: words("ui.class.over") }).waitFor();
-  await ann.page.locator(".room a", { hasText: words("ui.class.mine.on") }).tap();
-  await ann.page.waitForURL(`**/s/${own}`);
-  await ann.connection("open");
-});
-
-test("a question that the teacher asks is in sight above the open panels", async ({ program, visit }) => {
-  const { teach } = await taught(program, { servers: 9 });
-  const teacher = await visit(`${teach}?panels=logs,state`, { viewport: { width: 1440, height: 800 } });
-  await teacher.page.locator("pg-inspector dt").first().waitFor();
-  await teacher.button("ui.class.wins").click();
-  await teacher.button("ui.class.closePlay").waitFor();
-  await teacher.page.waitForFunction(() => {
-    const [column, poll] = [".side .column", ".poll"].map((part) => document.querySelector(part)?.getBoundingClientRect());
-    return column !== undefined && poll !== undefined && poll.top >= column.top && poll.bottom <= column.bottom;
-  });
 });
 
 test("on a small projector the lesson's text, its buttons and the question's stay in sight", async ({ program, visit }) => {
@@ -200,24 +187,27 @@ test("a cluster that is shown no more leaves no past behind", async ({ program, 
   assert.equal(await ann.server("S1", '[data-status="crashed"]').count(), 0, "nor any moment of it");
 });
 
-test("a class starts from the playground, and opens no panels", async ({ program, visit }) => {
-  const v = await visit(program.url, { viewport: { width: 1280, height: 720 } });
-  const { page } = v;
-  await v.loaded();
-  await page.locator(".site-menu summary").click();
-  await page.getByRole("button", { name: words("ui.class.teach.menu") }).click();
-  await page.locator('.room[data-role="teacher"]').waitFor();
-  assert.equal(await page.locator("html").getAttribute("data-panel"), null);
-  assert.equal(await page.locator("[data-teach]").count(), 0);
-});
-
 test("on a laptop, the teacher's card fits below the class's bar", async ({ program, visit }) => {
-  const { teach } = await taught(program, {});
-  const { page } = await visit(teach, { viewport: { width: 1366, height: 650 } });
+  const { teach, does } = await taught(program, { servers: 9 });
+  const teacher = await visit(teach, { viewport: { width: 1366, height: 650 } });
+  const { page } = teacher;
   await page.locator(".room .join").waitFor();
   await page.getByRole("button", { name: "Start the election" }).click();
   await page.getByRole("button", { name: "Crash the leader" }).waitFor();
   assert.equal(await page.locator(".bench > .card").evaluate((card) => card.scrollHeight - card.clientHeight), 0);
+
+  check("a question that the teacher asks is in sight above the open panels");
+  await does({ do: "pause" });
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await teacher.inspect.click();
+  await teacher.open("state");
+  await teacher.page.locator("pg-inspector dt").first().waitFor();
+  await teacher.button("ui.class.wins").click();
+  await teacher.button("ui.class.closePlay").waitFor();
+  await teacher.page.waitForFunction(() => {
+    const [column, poll] = [".side .column", ".poll"].map((part) => document.querySelector(part)?.getBoundingClientRect());
+    return column !== undefined && poll !== undefined && poll.top >= column.top && poll.bottom <= column.bottom;
+  });
 });
 
 test("a class starts from a lesson before the panels' script has arrived", async ({ program, visit }) => {

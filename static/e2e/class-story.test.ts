@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { closeJoinDialog } from "./support/classroom";
 import { type Stage, suite } from "./support/suite";
 
@@ -33,6 +34,10 @@ async function present(page: Page, { program }: Stage): Promise<string> {
   return `${program.url}/class/${(await page.locator(".room .join b").innerText()).replace("-", "")}`;
 }
 
+async function drawn(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+}
+
 async function command(teacher: Page, body: object): Promise<void> {
   assert.ok((await teacher.request.post(`${teacher.url()}/do`, { data: body })).ok());
 }
@@ -49,15 +54,90 @@ function watchCluster(): void {
   look();
 }
 
-test("a class sees no unrelated cluster before the story", async (stage) => {
+test("a class sees the story and no unrelated cluster, and a question leaves room for it", async (stage) => {
   const { page: teacher } = await stage.visit(`${stage.program.url}/class`, projector);
   const { page: student } = await stage.visit(`${stage.program.url}/class`, phone);
   for (const page of [teacher, student]) await page.addInitScript(watchCluster);
   await student.goto(await present(teacher, stage));
   await caption(student).waitFor();
   for (const page of [teacher, student]) assert.equal(await page.locator("[data-saw-cluster]").count(), 0);
-  await press(teacher, "ui.class.story.stop");
+
+  check("on a phone, answering doesn't resize the story");
+  await command(teacher, { do: "ask", question });
+  await student.getByText(words("ui.class.choose")).waitFor();
+  const frame = student.locator(".class-story iframe");
+  const unanswered = await frame.boundingBox();
+  await student.getByRole("button", { name: "It is committed" }).tap();
+  await student.getByText(words("ui.class.chosen")).waitFor();
+  assert.deepEqual(await frame.boundingBox(), unanswered);
+  await story(student).locator("pg-stored .stored").waitFor();
+  const chosen = student.locator(".question [aria-pressed=true]");
+  assert.doesNotMatch(await chosen.evaluate((chip) => getComputedStyle(chip, "::before").content), /✓/);
+
+  check("the whole story stays on a small screen during a question, and next to its results");
+  const assertFits = async (): Promise<void> => {
+    for (const viewport of [
+      { width: 844, height: 340 },
+      { width: 360, height: 560 },
+    ]) {
+      await student.setViewportSize(viewport);
+      await drawn(student);
+      for (const part of [frame, story(student).locator("#player .picture")]) {
+        const box = await part.boundingBox();
+        assert.ok(box && box.height >= 150 && box.y + box.height <= viewport.height, JSON.stringify([viewport, box]));
+      }
+    }
+  };
+  await assertFits();
+  await press(teacher, "ui.class.close");
+  await student.getByText(words("ui.class.verdict.wrong")).waitFor();
+  await assertFits();
+  await student.setViewportSize(phone.viewport);
+
+  check("large text enlarges a story, and the question's buttons stay inside its border");
+  await teacher.locator(".class-story .poll-bars").waitFor();
+  const size = () =>
+    caption(teacher).evaluate((text) => parseFloat(getComputedStyle(text).fontSize) * devicePixelRatio);
+  const before = await size();
+  await press(teacher, "ui.class.large");
+  await teacher.waitForFunction(() => document.querySelector<HTMLLinkElement>("#large")?.sheet);
+  await drawn(teacher);
+  assert.ok((await size()) > before, `from ${before} to ${await size()} px`);
+  const [poll, row] = [await teacher.locator(".poll").boundingBox(), await teacher.locator(".poll .row").boundingBox()];
+  assert.ok(poll && row && row.x > poll.x && row.y + row.height < poll.y + poll.height, JSON.stringify([poll, row]));
+  const lines = await teacher.locator(".poll-bars .right .option").evaluate((option) => {
+    const range = new Range();
+    range.selectNodeContents([...option.childNodes].find((node) => node.textContent === "It is overwritten") ?? option);
+    return range.getClientRects().length;
+  });
+  assert.equal(lines, 1, "a short answer isn't squeezed by its count");
+  await press(teacher, "ui.class.large");
+
+  check("doing anything else cancels the first press on the button that ends the class");
+  const confirm = teacher.getByRole("button", { name: words("ui.class.end.sure") });
+  for (const other of [
+    () => teacher.keyboard.press("Escape"),
+    () => story(teacher).locator("h1").click(),
+    () => press(teacher, "ui.class.story.stop"),
+  ]) {
+    await press(teacher, "ui.class.end");
+    await confirm.waitFor();
+    await other();
+    await confirm.waitFor({ state: "detached" });
+  }
+  await teacher.locator(".class-story").waitFor({ state: "detached" });
+
+  check("after the story, the cluster appears, and the class's bar holds the results");
   for (const page of [teacher, student]) await page.locator("[data-saw-cluster]").waitFor();
+  await student.locator(".question .result").first().waitFor();
+  const [bar, hide] = [
+    await student.locator("pg-class").boundingBox(),
+    await student.locator(".room .fold").boundingBox(),
+  ];
+  assert.ok(bar && hide && hide.y + hide.height <= bar.y + bar.height, JSON.stringify([bar, hide]));
+  await press(teacher, "ui.class.end");
+  await teacher.keyboard.press("Enter");
+  await teacher.locator(".room strong", { hasText: words("ui.class.over") }).waitFor();
 });
 
 test("a remote leads to the next figure, in the version that was edited from Teach", async (stage) => {
@@ -75,98 +155,4 @@ test("a remote leads to the next figure, in the version that was edited from Tea
   await page.locator("#prepared").getByRole("link", { name: "Week <b>7" }).waitFor();
   await press(page, "ui.class.way.back");
   await caption(page).waitFor();
-});
-
-test("large text enlarges a story, and the question's buttons stay inside its border", async (stage) => {
-  const { page } = await stage.visit(`${stage.program.url}/class`, projector);
-  await present(page, stage);
-  await command(page, { do: "ask", question });
-  await press(page, "ui.class.close");
-  await page.locator(".class-story .poll-bars").waitFor();
-  const size = () => caption(page).evaluate((text) => parseFloat(getComputedStyle(text).fontSize) * devicePixelRatio);
-  const before = await size();
-  await press(page, "ui.class.large");
-  await page.waitForFunction(() => document.querySelector<HTMLLinkElement>("#large")?.sheet);
-  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-  assert.ok((await size()) > before, `from ${before} to ${await size()} px`);
-  const [poll, row] = [await page.locator(".poll").boundingBox(), await page.locator(".poll .row").boundingBox()];
-  assert.ok(poll && row && row.x > poll.x && row.y + row.height < poll.y + poll.height, JSON.stringify([poll, row]));
-  const lines = await page.locator(".poll-bars .right .option").evaluate((option) => {
-    const range = new Range();
-    range.selectNodeContents([...option.childNodes].find((node) => node.textContent === "It is overwritten") ?? option);
-    return range.getClientRects().length;
-  });
-  assert.equal(lines, 1, "a short answer isn't squeezed by its count");
-});
-
-test("on a phone, answering doesn't resize the story, and the results leave room for it", async (stage) => {
-  const { page: teacher } = await stage.visit(`${stage.program.url}/class`, projector);
-  const { page } = await stage.visit(await present(teacher, stage), phone);
-  await caption(page).waitFor();
-  await command(teacher, { do: "ask", question });
-  await page.getByText(words("ui.class.choose")).waitFor();
-  const frame = page.locator(".class-story iframe");
-  const before = await frame.boundingBox();
-  await page.getByRole("button", { name: "It is overwritten" }).tap();
-  await page.getByText(words("ui.class.chosen")).waitFor();
-  assert.deepEqual(await frame.boundingBox(), before);
-  await story(page).locator("pg-stored .stored").waitFor();
-
-  await page.setViewportSize({ width: 360, height: 560 });
-  await command(teacher, { do: "close" });
-  await page.getByText(words("ui.class.verdict.right")).waitFor();
-  const box = await frame.boundingBox();
-  assert.ok(box && box.y + box.height <= 560, JSON.stringify(box));
-
-  await page.setViewportSize(phone.viewport);
-  await press(teacher, "ui.class.story.stop");
-  await page.locator(".question .result").first().waitFor();
-  const [bar, hide] = [await page.locator("pg-class").boundingBox(), await page.locator(".room .fold").boundingBox()];
-  assert.ok(bar && hide && hide.y + hide.height <= bar.y + bar.height, JSON.stringify([bar, hide]));
-});
-
-for (const viewport of [
-  { width: 844, height: 340 },
-  { width: 360, height: 560 },
-]) {
-  test(`at ${viewport.width}x${viewport.height}, the whole story stays on the screen during a question`, async (stage) => {
-    const { page: teacher } = await stage.visit(`${stage.program.url}/class`, projector);
-    const { page } = await stage.visit(await present(teacher, stage), { ...phone, viewport });
-    const assertFits = async (): Promise<void> => {
-      for (const part of [page.locator(".class-story iframe"), story(page).locator("#player .picture")]) {
-        const box = await part.boundingBox();
-        assert.ok(box && box.height >= 150 && box.y + box.height <= viewport.height, JSON.stringify(box));
-      }
-    };
-    await caption(page).waitFor();
-    await command(teacher, { do: "ask", question });
-    await page.getByRole("button", { name: "It is committed" }).tap();
-    await page.getByText(words("ui.class.chosen")).waitFor();
-    await assertFits();
-    const chosen = page.locator(".question [aria-pressed=true]");
-    assert.doesNotMatch(await chosen.evaluate((chip) => getComputedStyle(chip, "::before").content), /✓/);
-    await command(teacher, { do: "close" });
-    await page.getByText(words("ui.class.verdict.wrong")).waitFor();
-    await assertFits();
-  });
-}
-
-test("doing anything else cancels the first press on the button that ends the class", async (stage) => {
-  const { page } = await stage.visit(`${stage.program.url}/class`, projector);
-  await present(page, stage);
-  const confirm = page.getByRole("button", { name: words("ui.class.end.sure") });
-  for (const other of [
-    () => page.keyboard.press("Escape"),
-    () => story(page).locator("h1").click(),
-    () => press(page, "ui.class.story.stop"),
-  ]) {
-    await press(page, "ui.class.end");
-    await confirm.waitFor();
-    await other();
-    await confirm.waitFor({ state: "detached" });
-  }
-  await page.locator(".class-story").waitFor({ state: "detached" });
-  await press(page, "ui.class.end");
-  await page.keyboard.press("Enter");
-  await page.locator(".room strong", { hasText: words("ui.class.over") }).waitFor();
 });

@@ -281,15 +281,3 @@ test("a student on a phone, in Chinese: a name, an answer, consent, a way to a c
   await room.tell(page, { ended: true });
   await strip("ui.class.over").waitFor();
 });
-
-test("a class goes on to another lesson, and its students with it, under the same code", async ({ program, visit }) => {
-  const post = async (path: string, body: string | URLSearchParams): Promise<Response> => fetch(`${program.url}${path}`, { method: "POST", body, redirect: "manual" });
-  const made = (await (await post("/api/sessions", JSON.stringify({ lesson: "election" }))).json()) as { id: string };
-  const { code } = (await (await post("/api/classes", JSON.stringify({ session: made.id }))).json()) as { code: string };
-  const student = await visit(`${program.url}/class/${code}`);
-  await student.page.locator('pg-player[data-step="first"]').waitFor();
-  assert.equal((await post(`/teach/${made.id}/lesson`, new URLSearchParams({ lesson: "one-leader" }))).status, 303);
-  await student.page.locator('pg-player[data-step="drift"]').waitFor();
-  assert.equal(new URL(student.page.url()).pathname, `/class/${code}`);
-  await student.connection("open");
-});

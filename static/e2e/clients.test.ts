@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -15,17 +16,17 @@ async function open(v: Visit, doing: string): Promise<void> {
 const invoked = async (v: Visit, op: string): Promise<Readonly<Record<string, unknown>>> =>
   v.stream.event(`a ${op}`, (e) => e.kind === "invoke" && e["op"] === op && e["workload"] !== true);
 
-test("what no client is free to ask for yet is counted, in the picture and in the table", async ({ still }) => {
+test("a workload is marked next to the ring, a client does each kind of operation, and a queue is counted", async ({ still }) => {
   const v = await still();
-  for (let i = 0; i < 11; i++) await v.act({ do: "write", key: "x", value: String(i) });
-  const line = "2 more requests queued";
-  await v.page.locator("pg-ring .caption", { hasText: line }).waitFor();
-  await v.fromSiteMenu("ui.view.table");
-  await v.page.locator("pg-table", { hasText: line }).waitFor();
-});
+  const mark = v.page.getByTestId("workload");
+  assert.equal(await mark.count(), 0);
+  await v.act({ do: "workload", clients: 3, rate: 20 });
+  await mark.filter({ hasText: "20" }).waitFor();
+  await mark.getByRole("button", { name: words("ui.act.endWorkload") }).press("Enter");
+  await v.stream.event("the end", (e) => e.kind === "workload" && e.reason === "stopped");
+  await mark.waitFor({ state: "detached" });
 
-test("a client compares and writes, deletes and reads", async ({ still }) => {
-  const v = await still();
+  check("a client compares and writes, deletes and reads");
   await v.elect();
   await open(v, "cas");
   await v.dialog.getByLabel(words("ui.write.key")).fill("k");
@@ -50,17 +51,14 @@ test("a client compares and writes, deletes and reads", async ({ still }) => {
   assert.equal((await invoked(v, "read"))["level"], "stale");
   const request = await v.stream.event("the request", (e) => e.kind === "sent" && (e["message"] as { op?: string }).op === "read");
   assert.equal((request["message"] as { to: string }).to, "S4");
-});
 
-test("that clients work by themselves stands beside the ring, where it is ended by a key", async ({ still }) => {
-  const v = await still();
-  const mark = v.page.getByTestId("workload");
-  assert.equal(await mark.count(), 0);
-  await v.act({ do: "workload", clients: 3, rate: 20 });
-  await mark.filter({ hasText: "20" }).waitFor();
-  await mark.getByRole("button", { name: words("ui.act.endWorkload") }).press("Enter");
-  await v.stream.event("the end", (e) => e.kind === "workload" && e.reason === "stopped");
-  await mark.waitFor({ state: "detached" });
+  check("what no client is free to ask for yet is counted, in the picture and in the table");
+  // Four of the nine clients are busy: these three, and one of the workload.
+  for (let i = 0; i < 7; i++) await v.act({ do: "write", key: "x", value: String(i) });
+  const line = "2 more requests queued";
+  await v.page.locator("pg-ring .caption", { hasText: line }).waitFor();
+  await v.fromSiteMenu("ui.view.table");
+  await v.page.locator("pg-table", { hasText: line }).waitFor();
 });
 
 test("a workload is started, changed and stopped, though it leaves the visitor no client", async ({ still }) => {

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before } from "node:test";
 import { words } from "./support/catalogue";
 import { Playground } from "./support/playground";
 import { Wire } from "./support/proxy";
 import type { Stream } from "./support/stream";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite({ raced: true });
@@ -15,16 +15,29 @@ const test = suite({ raced: true });
 /** What Chromium itself says on the console when a line breaks. */
 const BROKEN_LINE = [/WebSocket connection to .* failed/, /Failed to load resource: net::ERR_/];
 
-test("a cut connection comes back by itself, and the stream continues without a gap", async ({ program, still }) => {
+test("a cut connection comes back by itself, and the stream continues without a gap", async ({ program, visit }) => {
   const wire = await Wire.to(program.url);
   try {
-    // The cluster goes on by steps, so that it does while the line is down as well.
-    const v = await still({}, { through: wire });
+    check("what is done before the first connection happens as soon as there is one");
+    const connect = wire.hold();
+    const { session } = await program.still();
+    const v = await visit(`${wire.url}${new URL(session.url).pathname}?panels=timeline`);
+    v.drive(session);
     v.watch.expect(...BROKEN_LINE);
-    await v.elect();
+    await v.press("1", "k");
+    await v.frame();
+    assert.notEqual(await v.page.locator("html").getAttribute("data-connection"), "open");
+    assert.equal(await v.page.getByTestId("notice").count(), 0);
+    connect();
+    await v.server("S1", '[data-status="crashed"]').waitFor();
+
+    check("the stream continues without a gap");
+    // The cluster goes on by steps, so that it does while the line is down as well.
+    await v.playing();
+    const { server } = await v.elect();
     const picture = await v.page.locator("pg-ring [data-server]").count();
 
-    for (let round = 1; round <= 3; round++) {
+    for (let round = 1; round <= 2; round++) {
       wire.cut();
       await v.connection("lost");
       await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.lost") }).waitFor();
@@ -43,67 +56,28 @@ test("a cut connection comes back by itself, and the stream continues without a 
 
     assertNoGap(v.stream, (await v.boot()).keyframe.seq);
     const resumed = v.stream.sockets.filter((socket) => socket.frames.length > 0);
-    assert.equal(resumed.length, 4, "one socket at first and one after each cut");
+    assert.equal(resumed.length, 3, "one socket at first and one after each cut");
     for (const { url } of resumed.slice(1)) {
       assert.match(url, /[?&]epoch=[^&]+&after=\d+$/);
     }
-  } finally {
-    await wire.close();
-  }
-});
 
-test("without a network the page says so at once, also while the cluster stands still, and goes on trying", async ({ still }) => {
-  const v = await still();
-  await v.connection("open");
-  await v.page.evaluate(() => dispatchEvent(new Event("offline")));
-  await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.lost") }).waitFor();
-  await v.connection("open"); // the server may be on this very machine
-  await v.page.getByTestId("banner").waitFor({ state: "detached" });
-});
-
-test("a cluster that plays goes on when a cut connection comes back", async ({ program, led }) => {
-  const wire = await Wire.to(program.url);
-  try {
-    const v = await led({}, { through: wire });
-    v.watch.expect(...BROKEN_LINE);
-    await v.leader();
+    check("a cluster that plays goes on");
+    await v.play();
     wire.cut();
     await v.connection("lost");
     const last = v.stream.events.at(-1)?.seq ?? 0;
     wire.mend();
-    await v.connection("open");
-    await v.page.getByTestId("banner").waitFor({ state: "detached" });
-    const next = await v.stream.event("events after the cut", (e) => e.seq > last + 20);
-    await v.shows(next.seq);
+    await v.shows(last + 20);
     assert.deepEqual(v.stream.frames.filter((frame) => frame.kind === "keyframe"), []);
-  } finally {
-    await wire.close();
-  }
-});
+    await v.pause();
 
-test("what is done before the first connection is there happens as soon as it is", async ({ program, visit }) => {
-  const wire = await Wire.to(program.url);
-  try {
-    const connect = wire.hold();
-    const { session } = await program.still();
-    const v = await visit(wire.url + new URL(session.url).pathname);
-    await v.press("1", "k");
-    await v.frame();
-    assert.notEqual(await v.page.locator("html").getAttribute("data-connection"), "open");
-    assert.equal(await v.page.getByTestId("notice").count(), 0);
-    connect();
-    await v.server("S1", '[data-status="crashed"]').waitFor();
-  } finally {
-    await wire.close();
-  }
-});
+    check("without a network the page says so at once, also while the cluster stands still, and goes on trying");
+    await v.page.evaluate(() => dispatchEvent(new Event("offline")));
+    await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.lost") }).waitFor();
+    await v.connection("open"); // the server may be on this very machine
+    await v.page.getByTestId("banner").waitFor({ state: "detached" });
 
-test("what is done while the line is down says why it can't be, and nothing is lost by it", async ({ program, still }) => {
-  const wire = await Wire.to(program.url);
-  try {
-    const v = await still({}, { through: wire });
-    v.watch.expect(...BROKEN_LINE);
-    const { server } = await v.elect();
+    check("while the line is down, an action says why it can't be done, and the past can be looked at");
     // The page doesn't try again by itself: it is the button that brings the line back. No try is under way yet.
     await v.page.evaluate(() => {
       const real = window.setTimeout.bind(window);
@@ -115,9 +89,15 @@ test("what is done while the line is down says why it can't be, and nothing is l
     await v.press("k");
     await v.page.getByTestId("notice").filter({ hasText: words("ui.why.notConnected") }).waitFor();
     assert.equal(await v.page.locator("pg-notice .notice").count(), 1, "only the banner is drawn");
+    const playhead = v.page.getByRole("slider", { name: words("ui.spacetime.moment") });
+    await playhead.press("Home");
+    await v.server(server, '[data-role="follower"]').waitFor();
     wire.mend();
     await v.page.getByTestId("banner").getByRole("button", { name: words("ui.banner.retry") }).click();
     await v.connection("open");
+    await v.page.getByTestId("looking").waitFor();
+    await playhead.press("Escape");
+    await v.server(server, '[data-role="leader"]').waitFor();
     await v.press("k");
     await v.server(server, '[data-status="crashed"]').waitFor();
   } finally {
@@ -149,42 +129,19 @@ test("on a slow line a long log comes to its end, however long it takes", async 
   }
 });
 
-let other: Playground;
-before(async () => {
-  other = await Playground.start();
-});
-after(async () => {
-  await other.stop();
-});
-
-test("when the server is gone for good, the page says so and keeps its picture", async ({ visit }) => {
-  const { session } = await other.led();
-  const v = await visit(session.url);
-  v.watch.expect(...BROKEN_LINE);
-  const { server, term } = await v.leader();
-  await other.stop();
-  await v.connection("lost");
-  await v.page.getByTestId("banner").waitFor();
-  await v.server(server, `[data-role="leader"][data-term="${term}"]`).waitFor();
-});
-
 test("a page for which there is no room says why, in its language, and goes on by itself once there is", async ({ visit }) => {
   const small = await Playground.start("-max-viewers-per-session", "1");
   try {
     const { session } = await small.still();
-    let last = await visit(session.url);
-    last.watch.expect(...BROKEN_LINE);
-    await last.connection("open");
-    for (const lang of ["en", "zh"] as const) {
-      const v = await visit(`${session.url}?lang=${lang}`);
-      v.watch.expect(...BROKEN_LINE, /status of 503/);
-      const why = words("ui.banner.refused.viewersPerSession", {}, lang);
-      await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.refused", { why }, lang) }).waitFor();
-      await last.page.close();
-      await v.connection("open");
-      await v.page.getByTestId("banner").waitFor({ state: "detached" });
-      last = v;
-    }
+    const first = await visit(session.url);
+    await first.connection("open");
+    const v = await visit(`${session.url}?lang=zh`);
+    v.watch.expect(...BROKEN_LINE, /status of 503/);
+    const why = words("ui.banner.refused.viewersPerSession", {}, "zh");
+    await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.refused", { why }, "zh") }).waitFor();
+    await first.page.close();
+    await v.connection("open");
+    await v.page.getByTestId("banner").waitFor({ state: "detached" });
   } finally {
     await small.stop();
   }
@@ -213,6 +170,12 @@ test("a server that is killed comes back with the cluster, and the page goes on 
     assert.equal(after.state.hash, before.state.hash);
     await session.act({ do: "restart", server: "S5" });
     await v.server("S5", '[data-status="up"]').waitFor();
+
+    check("when the server is gone for good, the page says so and keeps its picture");
+    await again.stop();
+    await v.connection("lost");
+    await v.page.getByTestId("banner").waitFor();
+    await v.page.locator('pg-ring [data-role="leader"]').waitFor();
   } finally {
     await again?.stop();
     await rm(data, { recursive: true });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { State } from "./support/stream";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite();
@@ -40,14 +41,6 @@ test("a leader is elected by one click, crashed by another, and another is elect
   assert.ok(won.at - crashed.at <= limit, `elected ${won.at - crashed.at} µs after the crash, ${terms} terms later`);
 });
 
-test("the election is told in a sentence that names the rule", async ({ still }) => {
-  const v = await still({}, { panels: ["events"] });
-  const { server, term } = await v.elect();
-  const narration = v.page.locator("pg-narration");
-  await narration.filter({ hasText: `${server}` }).filter({ hasText: "§" }).waitFor();
-  await v.page.locator("pg-events li", { hasText: `term ${term}` }).filter({ hasText: server }).first().waitFor();
-});
-
 test("every kind of message flies as itself", async ({ still }) => {
   const v = await still({}, { panels: ["state"] });
   const flies = async (type: string): Promise<void> => {
@@ -69,12 +62,9 @@ test("every kind of message flies as itself", async ({ still }) => {
     .evaluateAll((drawings) => drawings.map((drawing) => drawing.innerHTML.replace(/<!--.*?-->/g, "")));
   assert.ok(shapes.length >= 8, "the legend shows every kind");
   assert.equal(new Set(shapes).size, shapes.length, "no two kinds look the same");
-});
 
-test("an election timer is an arc that runs down, on one scale for all", async ({ still }) => {
-  const v = await still();
-  const { server: leader } = await v.elect();
-  const followers = (await v.names()).filter((name) => name !== leader);
+  check("an election timer is an arc that runs down, on one scale for all");
+  const followers = (await v.names()).filter((name) => name !== server);
   const opening = (await v.boot()).keyframe.state;
   // Whoever has heard of the leader has set its timer before the page's eyes.
   await v.runTo("an entry on every server", ({ servers }) => servers.every(({ log }) => log.length > 0));

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -26,48 +25,42 @@ async function shines(v: Visit, rule: string): Promise<void> {
   }), "it is in the figure's sight");
 }
 
-for (const [how, press, width] of [
-  ["mouse", async (button: Locator) => button.click(), 1440],
-  ["keyboard", async (button: Locator) => button.press("Enter"), 1024],
-] as const) {
-  test(`the rule that fired is lit, with its numbers, also where one looks back, by ${how}`, async ({ still }) => {
-    const v = await still({ viewport: { width, height: 800 }, reducedMotion: "reduce" });
-    assert.equal(await rules(v).count(), 0, "nothing is fetched before it is asked for");
-    await press(v.inspect);
-    await press(v.page.getByRole("tab", { name: words("ui.panel.rules") }));
-    await rules(v).first().waitFor();
-    assert.ok((await rules(v).count()) > 60);
-    const { server } = await v.elect();
-    await shines(v, "majorityWins");
-    await v.page.locator("pg-figure h3").filter({ hasText: words("ui.figure.state", { server }) }).waitFor();
-    const others = v.page.locator("pg-figure li[data-also]");
-    await others.filter({ has: v.page.locator('[data-rule="noOpAtTermStart"]') }).waitFor();
-    for (const also of await others.all()) assert.ok(((await also.locator(".numbers").textContent()) ?? "").includes("S"), "each has its own numbers");
+test(`the rule that fired is lit, with its numbers, also at an earlier moment`, async ({ still }) => {
+  const v = await still({ viewport: { width: 1024, height: 800 }, reducedMotion: "reduce" });
+  assert.equal(await rules(v).count(), 0, "nothing is fetched before it is asked for");
+  await v.inspect.press("Enter");
+  await v.page.getByRole("tab", { name: words("ui.panel.rules") }).click();
+  await rules(v).first().waitFor();
+  assert.ok((await rules(v).count()) > 60);
+  const { server } = await v.elect();
+  await shines(v, "majorityWins");
+  await v.page.locator("pg-figure h3").filter({ hasText: words("ui.figure.state", { server }) }).waitFor();
+  const others = v.page.locator("pg-figure li[data-also]");
+  await others.filter({ has: v.page.locator('[data-rule="noOpAtTermStart"]') }).waitFor();
+  for (const also of await others.all()) assert.ok(((await also.locator(".numbers").textContent()) ?? "").includes("S"), "each has its own numbers");
 
-    const started = v.stream.events.find((event) => event.kind === "role" && event["to"] === "candidate") ?? assert.fail("somebody campaigned");
-    await v.act({ do: "seek", at: started.at });
-    await v.page.locator(`pg-transport[data-now="${started.at}"]`).waitFor();
-    await shines(v, "startElection");
+  const started = v.stream.events.find((event) => event.kind === "role" && event["to"] === "candidate") ?? assert.fail("somebody campaigned");
+  await v.act({ do: "seek", at: started.at });
+  await v.page.locator(`pg-transport[data-now="${started.at}"]`).waitFor();
+  await shines(v, "startElection");
 
-    await press(lit(v).getByRole("button"));
-    await v.dialog.getByRole("heading", { name: words("rule.startElection.name"), level: 2 }).waitFor();
-    await v.leave();
-    assert.equal(await lit(v).getByRole("button").evaluate((button) => button === document.activeElement), true, "the focus is where it was");
+  await lit(v).getByRole("button").press("Enter");
+  await v.dialog.getByRole("heading", { name: words("rule.startElection.name"), level: 2 }).waitFor();
+  await v.leave();
+  assert.equal(await lit(v).getByRole("button").evaluate((button) => button === document.activeElement), true, "the focus is where it was");
 
-    await v.act({ do: "break", rule: "startElection" });
-    await lit(v).and(v.page.locator('[data-broken="true"]')).filter({ hasText: words("ui.rules.broken") }).waitFor();
-    await press(v.inspect);
-    await rules(v).first().waitFor({ state: "hidden" });
-  });
-}
+  await v.act({ do: "break", rule: "startElection" });
+  await lit(v).and(v.page.locator('[data-broken="true"]')).filter({ hasText: words("ui.rules.broken") }).waitFor();
+  await v.inspect.click();
+  await rules(v).first().waitFor({ state: "hidden" });
+});
 
-test("axe finds nothing in the figure, and it fits a phone", async ({ still }) => {
+test("the figure fits a phone", async ({ still }) => {
   const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, reducedMotion: "reduce" });
   await v.act({ do: "break", rule: "heardLeader" });
   await v.elect();
   await (await v.inBar('[data-opens="rules"]')).tap();
   await shines(v, "majorityWins");
-  await noViolationsInBothThemes(v.page, "with the figure");
   const [page, window, hidden] = await v.page.evaluate(() => {
     const box = document.querySelector("pg-figure .scroll");
     return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { illegibleText, screens } from "./support/legible";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -65,21 +66,6 @@ test("the hints lead from a server's toolbar to a partition by dragging, and to 
   await v.dialog.getByRole("heading", { name: words("ui.client.title") }).waitFor();
 });
 
-test("on a phone a swipe splits the network, and a tap on the crack heals it", async ({ still }) => {
-  const v = await still({ ...screens.phone, reducedMotion: "reduce" }, { lang: "zh" });
-  await v.elect();
-  await hints(v, "message");
-  const [from, to] = await across(v);
-  assert.ok(from && to);
-  const cdp = await v.context.newCDPSession(v.page);
-  await cdp.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from] });
-  await cdp.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [to] });
-  await cdp.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  await v.page.locator('pg-ring [data-area="S4 S5"]').waitFor();
-  await v.page.locator("pg-ring .rift").tap();
-  await v.link("S1", "S5", '[data-cut="open"]').waitFor();
-});
-
 test("a message holds still while it is pointed at, and the run goes on after it is dropped", async ({ still }) => {
   const v = await still();
   await v.act({ do: "network", latency: 100_000, jitter: 0 });
@@ -101,12 +87,8 @@ test("a message holds still while it is pointed at, and the run goes on after it
   await v.item("ui.menu.drop").click();
   await v.stream.event("the loss", ({ kind, reason }) => kind === "lost" && reason === "dropped");
   await v.playing();
-});
 
-test("an action shows on the next frame, before the server has heard of it", async ({ still }) => {
-  const v = await still();
-  await v.loaded();
-  await v.connection("open");
+  check("an action shows on the next frame, before the server has heard of it");
   await v.page.evaluate(() => {
     const { send } = WebSocket.prototype;
     WebSocket.prototype.send = function (data) {
@@ -121,7 +103,7 @@ test("an action shows on the next frame, before the server has heard of it", asy
 });
 
 test("votes gather around the candidate, and a write reaches each log and turns solid", async ({ still }) => {
-  const v = await still(screens.phone);
+  const v = await still({ ...screens.phone, reducedMotion: "reduce" });
   await v.act({ do: "timeout", server: "S1" });
   await v.runTo("two votes", ({ servers }) => servers[0]?.votes.length === 2);
   const ballots = v.server("S1").locator(".ballot");
@@ -137,4 +119,15 @@ test("votes gather around the candidate, and a write reaches each log and turns 
   await v.runTo("the commit everywhere", ({ servers }) => servers.every(({ commitIndex }) => commitIndex === 2));
   assert.deepEqual([await entries(true).count(), await entries(false).count()], [5, 0]);
   assert.deepEqual(await illegibleText(v.page, "pg-stored, pg-gestures"), []);
+
+  check("on a phone a swipe splits the network, and a tap on the crack heals it");
+  const [from, to] = await across(v);
+  assert.ok(from && to);
+  const cdp = await v.context.newCDPSession(v.page);
+  await cdp.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from] });
+  await cdp.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [to] });
+  await cdp.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await v.page.locator('pg-ring [data-area="S4 S5"]').waitFor();
+  await v.page.locator("pg-ring .rift").tap();
+  await v.link("S1", "S5", '[data-cut="open"]').waitFor();
 });

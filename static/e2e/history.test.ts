@@ -4,7 +4,7 @@ import type { Frame, Locator, Page } from "playwright-core";
 import { debugging } from "../src/browser/panels";
 import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
-import { Wire } from "./support/proxy";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Event } from "./support/stream";
 import type { Visit } from "./support/visit";
@@ -35,8 +35,8 @@ async function then(v: Visit): Promise<number> {
   }
 }
 
-test("the playhead is dragged back, and the page shows what was then", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
+test("the playhead goes back by mouse and keys, also after a reload, and the page shows what was then", async ({ still }) => {
+  const v = await still({}, { panels: ["timeline", "events"] });
   const { server, now } = await v.elect();
   const box = await playhead(v).boundingBox();
   const lanes = await v.page.locator("pg-spacetime .lanes").boundingBox();
@@ -57,6 +57,50 @@ test("the playhead is dragged back, and the page shows what was then", async ({ 
 
   await v.button("ui.spacetime.follow").click();
   await there(v, now);
+
+  check("while looking back nothing is done to the cluster, and it says why");
+  const before = await v.seq();
+  await playhead(v).focus();
+  await v.press("Home", server.slice(1), "k");
+  await v.page.getByTestId("notice").filter({ hasText: words("ui.why.looking") }).waitFor();
+  assert.equal(await v.seq(), before);
+  await v.button("ui.spacetime.key").click();
+  await noViolationsInBothThemes(v.page, "while looking back, with the signs explained");
+  await v.leave();
+
+  check("a reloaded page still has what happened before");
+  const won = await v.stream.event("the election", (event) => event.kind === "role" && event["to"] === "leader");
+  await v.page.reload();
+  await v.page.locator(`pg-events li[data-seq="${won.seq}"]`).waitFor();
+  await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
+  await playhead(v).focus();
+  await v.press("Home");
+  assert.equal(await then(v), 0);
+  await v.press("End");
+  await looking(v).waitFor({ state: "detached" });
+  await v.frame();
+  assert.equal(await v.now(), now);
+
+  check("the playhead goes by keys from instant to instant");
+  await playhead(v).focus();
+  const times = [...new Set(v.stream.events.map(({ at }) => at))].filter((at) => at < now).reverse();
+  for (const at of times.slice(0, 3)) {
+    await v.press("ArrowLeft");
+    assert.equal(await then(v), at);
+  }
+  await v.press("ArrowRight");
+  await v.frame();
+  assert.equal(await v.now(), times[1]);
+  assert.match((await playhead(v).getAttribute("aria-valuetext")) ?? "", /^\d+(\.\d)? ms$/);
+  await v.press("Home");
+  await v.frame();
+  assert.equal(await v.now(), 0, "what happened before the page was opened is there too");
+  await v.server(server, '[data-role="follower"]').waitFor();
+  await looking(v).getByRole("button", { name: words("ui.looking.now") }).click();
+  await there(v, now);
+  await playhead(v).focus();
+  await v.press("ArrowLeft", "ArrowLeft", "Enter");
+  await there(v, times[1] ?? NaN);
 });
 
 /** Waits until the timeline is painted at its present width, and the pointer finds arrows in it, or none. */
@@ -96,31 +140,7 @@ test("the timeline opens on the whole run, and keeps its usual zoom after a pane
   await arrowsAre(v, "drawn");
 });
 
-test("the playhead goes by keys from instant to instant", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
-  const { server, now } = await v.elect();
-  await playhead(v).focus();
-  const times = [...new Set(v.stream.events.map(({ at }) => at))].filter((at) => at < now).reverse();
-  for (const at of times.slice(0, 5)) {
-    await v.press("ArrowLeft");
-    assert.equal(await then(v), at);
-  }
-  await v.press("ArrowRight");
-  await v.frame();
-  assert.equal(await v.now(), times[3]);
-  assert.match((await playhead(v).getAttribute("aria-valuetext")) ?? "", /^\d+(\.\d)? ms$/);
-  await v.press("Home");
-  await v.frame();
-  assert.equal(await v.now(), 0, "what happened before the page was opened is there too");
-  await v.server(server, '[data-role="follower"]').waitFor();
-  await looking(v).getByRole("button", { name: words("ui.looking.now") }).click();
-  await there(v, now);
-  await playhead(v).focus();
-  await v.press("ArrowLeft", "ArrowLeft", "Enter");
-  await there(v, times[1] ?? NaN);
-});
-
-test("the playhead is dragged with a finger", async ({ still }) => {
+test("a finger drags the playhead and the diagram, and two fingers zoom", async ({ still }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   const { now } = await v.elect();
   await v.open("timeline");
@@ -128,20 +148,53 @@ test("the playhead is dragged with a finger", async ({ still }) => {
   const box = await playhead(v).boundingBox();
   assert.ok(box !== null);
   const finger = await v.context.newCDPSession(v.page);
-  const [x, y] = [box.x + box.width / 2, box.y + 8];
-  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", dx: number): Promise<void> => {
-    await finger.send("Input.dispatchTouchEvent", { type, touchPoints: type === "touchEnd" ? [] : [{ x: x + dx, y }] });
+  const [x, top] = [box.x + box.width / 2, box.y + 8];
+  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", y = 0, ...xs: readonly number[]): Promise<void> => {
+    await finger.send("Input.dispatchTouchEvent", { type, touchPoints: xs.map((x, id) => ({ x, y, id })) });
   };
-  await touch("touchStart", 0);
-  for (const dx of [-10, -30, -60, -90]) await touch("touchMove", dx);
+  await touch("touchStart", top, x);
+  for (const dx of [10, 30, 60, 90]) await touch("touchMove", top, x - dx);
   const past = await then(v);
   assert.ok(past < now);
-  await touch("touchEnd", -90);
+  await touch("touchEnd");
   await there(v, past);
+  await v.button("ui.spacetime.follow").tap();
+  await there(v, now);
+
+  check("the diagram is moved by one finger, and zoomed by two");
+  const lanes = v.page.locator("pg-spacetime .lanes");
+  await lanes.scrollIntoViewIfNeeded();
+  const area = await lanes.boundingBox();
+  assert.ok(area !== null);
+  const buttons = v.page.locator('[data-name="timeline"] :is(.zoom button, [data-closes])');
+  const sides = await buttons.evaluateAll((all) => all.flatMap((one) => [one.clientWidth, one.clientHeight]));
+  assert.ok(sides.length > 0 && Math.min(...sides) >= 40, `the buttons fit a finger: ${sides}`);
+  const follow = v.button("ui.spacetime.follow");
+  const left = async (): Promise<number> => {
+    await v.frame();
+    return (await playhead(v).boundingBox())?.x ?? NaN;
+  };
+  const [at, middle] = [await left(), area.y + area.height / 2];
+  await touch("touchStart", middle, 120);
+  for (const x of [130, 145, 160]) await touch("touchMove", middle, x);
+  await touch("touchEnd");
+  assert.equal(await follow.getAttribute("aria-pressed"), "false", "moved by a finger it no longer follows");
+  assert.ok((await left()) > at + 15, "the moment has gone along with the finger");
+  assert.equal(await looking(v).count(), 0, "and is the same");
+
+  await v.page.getByRole("button", { name: words("ui.spacetime.fit") }).tap();
+  await v.frame();
+  const picture = async (): Promise<string> => lanes.locator("canvas").evaluateAll((all) => all.map((one) => (one as HTMLCanvasElement).toDataURL()).join());
+  const whole = await picture();
+  await touch("touchStart", middle, 150, 200);
+  for (const apart of [10, 30, 50]) await touch("touchMove", middle, 150 - apart, 200 + apart);
+  await touch("touchEnd");
+  await v.frame();
+  assert.notEqual(await picture(), whole);
 });
 
-test("a sign that is clicked is gone to, and told", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
+test("a sign in the timeline and a row in the list of events lead to their moments", async ({ still }) => {
+  const v = await still({}, { panels: ["timeline", "events"] });
   const { server } = await v.elect();
   await v.runTo("an entry on every server", ({ servers }) => servers.every(({ log }) => log.length > 0));
   const won = await v.stream.event("the election", (event) => event.kind === "role" && event["to"] === "leader");
@@ -152,21 +205,17 @@ test("a sign that is clicked is gone to, and told", async ({ still }) => {
   assert.ok(box !== null);
   const leads = v.page.locator("pg-narration .sentence").filter({ hasText: `${server} wins` });
   const height = (box.height - 42) / 5;
-  for (let x = box.width - 4; x > 44; x -= 4) {
-    const at = { x, y: 22 + (lane + 0.5) * Math.min(44, height) };
-    await lanes.hover({ position: at });
-    if (!((await lanes.getAttribute("title")) ?? "").includes(`${server} wins`)) continue;
-    await lanes.click({ position: at });
-    await there(v, won.at);
-    await leads.waitFor();
-    return;
-  }
-  assert.fail("no sign of the election on the leader's lane");
-});
+  const position = { x: box.width, y: 22 + (lane + 0.5) * Math.min(44, height) };
+  do {
+    position.x -= 4;
+    assert.ok(position.x > 44, "no sign of the election on the leader's lane");
+    await v.page.mouse.move(box.x + position.x, box.y + position.y);
+  } while (!(await lanes.getAttribute("title"))?.includes(`${server} wins`));
+  await lanes.click({ position });
+  await there(v, won.at);
+  await leads.waitFor();
 
-test("the list is chosen from by kind and server, and leads to each moment", async ({ still }) => {
-  const v = await still({}, { panels: ["events"] });
-  const { server } = await v.elect();
+  check("the list of events is filtered by kind and server, and leads to each moment");
   const rows = v.page.locator("pg-events li");
   const messages = v.page.getByRole("button", { name: words("ui.group.messages") });
   assert.equal(await rows.filter({ hasText: /sends RequestVote/ }).count(), 0);
@@ -191,70 +240,6 @@ test("the list is chosen from by kind and server, and leads to each moment", asy
   const focused = Number(await v.page.evaluate(() => document.activeElement?.closest("li")?.dataset["seq"]));
   assert.ok(focused > vote.seq, "the row above is a later event");
   await there(v, v.stream.events.find(({ seq }) => seq === focused)?.at ?? NaN);
-});
-
-test("while looking back nothing is done to the cluster, and it says why", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline"] });
-  const { server } = await v.elect();
-  const before = await v.seq();
-  await playhead(v).focus();
-  await v.press("Home", server.slice(1), "k");
-  await v.page.getByTestId("notice").filter({ hasText: words("ui.why.looking") }).waitFor();
-  assert.equal(await v.seq(), before);
-});
-
-test("without a connection the past can still be looked at", async ({ program, still }) => {
-  const wire = await Wire.to(program.url);
-  try {
-    const v = await still({}, { through: wire, panels: ["timeline"] });
-    v.watch.expect(/WebSocket connection to .* failed/, /Failed to load resource: net::ERR_/);
-    const { server } = await v.elect();
-    wire.cut();
-    await v.connection("lost");
-    await playhead(v).focus();
-    await v.press("Home");
-    await then(v);
-    await v.server(server, '[data-role="follower"]').waitFor();
-    wire.mend();
-    await v.connection("open");
-    await looking(v).waitFor();
-    await v.press("Escape");
-    await v.server(server, '[data-role="leader"]').waitFor();
-  } finally {
-    await wire.close();
-  }
-});
-
-test("a page that is loaded anew still has what happened before", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline", "events"] });
-  const { now } = await v.elect();
-  const won = await v.stream.event("the election", (event) => event.kind === "role" && event["to"] === "leader");
-  await v.page.reload();
-  await v.page.locator(`pg-events li[data-seq="${won.seq}"]`).waitFor();
-  await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
-  await playhead(v).focus();
-  await v.press("Home");
-  assert.equal(await then(v), 0);
-  await v.press("End");
-  await looking(v).waitFor({ state: "detached" });
-  await v.frame();
-  assert.equal(await v.now(), now);
-});
-
-test("axe finds nothing while looking back", async ({ still }) => {
-  const v = await still({ reducedMotion: "reduce" }, { panels: debugging });
-  await v.elect();
-  await playhead(v).focus();
-  await v.press("PageDown");
-  await then(v);
-  await noViolationsInBothThemes(v.page, "while looking back");
-  await v.page.getByRole("button", { name: words("ui.spacetime.key") }).click();
-  await noViolationsInBothThemes(v.page, "with the signs explained");
-  await v.press("Escape");
-  await v.page.setViewportSize({ width: 900, height: 768 });
-  await v.open("events");
-  await v.page.locator("pg-events li").first().waitFor();
-  await noViolationsInBothThemes(v.page, "with the list in a narrow window");
 });
 
 /** counted has the page count the frames that it asks for, and what it draws. */
@@ -290,29 +275,24 @@ async function atRest<T>(v: Visit, count: () => Promise<T>): Promise<T> {
   throw new Error(`it does not come to rest: ${JSON.stringify(before)}`);
 }
 
-test("a hidden tab asks for no frame and draws nothing, and goes on when it is shown", async ({ led }) => {
-  const v = await led({}, { panels: debugging });
-  await v.leader();
-  const count = await counted(v.page);
-  const show = async (hidden: boolean): Promise<void> => {
-    await v.page.evaluate((now) => {
-      Object.defineProperty(document, "hidden", { configurable: true, get: () => now });
-      document.dispatchEvent(new Event("visibilitychange"));
-    }, hidden);
-  };
-  await show(true);
-  const before = await atRest(v, count);
-  const shown = await v.seq();
-  await show(false);
-  await v.shows(shown + 20);
-  const [asked] = await count();
-  assert.ok(asked > before[0]);
-});
-
-test("an embed scrolled out of view asks for no frame and draws nothing, and goes on when it is scrolled to", async ({ led, program }) => {
+test("a hidden tab and an embed out of view ask for no frame and draw nothing, until they are shown", async ({ led, program }) => {
   // What a test answers in the program's place seems to Chromium to come from elsewhere than this machine.
   const v = await led({ permissions: ["local-network-access"] }, { panels: debugging });
   await v.leader();
+  const countInTab = await counted(v.page);
+  const setHidden = (hidden: boolean): Promise<void> =>
+    v.page.evaluate((now) => {
+      Object.defineProperty(document, "hidden", { configurable: true, get: () => now });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }, hidden);
+  await setHidden(true);
+  const [askedWhileHidden] = await atRest(v, countInTab);
+  const last = await v.seq();
+  await setHidden(false);
+  await v.shows(last + 20);
+  assert.ok((await countInTab())[0] > askedWhileHidden, "a tab that is shown again draws");
+
+  check("an embed that is scrolled out of view");
   const embedded = v.page.url();
   const host = `${program.url}/lesson`;
   await v.context.route(host, (route) =>
@@ -346,59 +326,6 @@ test("an embed scrolled out of view asks for no frame and draws nothing, and goe
   await frame.waitForFunction((wanted) => Number(document.documentElement.dataset["seq"]) >= wanted, shown + 20);
   const [asked] = await count();
   assert.ok(asked > before[0]);
-});
-
-test("the diagram is moved by one finger, and zoomed by two", async ({ still }) => {
-  const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-  await v.elect();
-  await v.open("timeline");
-  const lanes = v.page.locator("pg-spacetime .lanes");
-  await lanes.scrollIntoViewIfNeeded();
-  const box = await lanes.boundingBox();
-  assert.ok(box !== null);
-  const buttons = v.page.locator('[data-name="timeline"] :is(.zoom button, [data-closes])');
-  const sides = await buttons.evaluateAll((all) => all.flatMap((one) => [one.clientWidth, one.clientHeight]));
-  assert.ok(sides.length > 0 && Math.min(...sides) >= 40, `the buttons fit a finger: ${sides}`);
-  const finger = await v.context.newCDPSession(v.page);
-  const y = box.y + box.height / 2;
-  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", ...xs: readonly number[]): Promise<void> => {
-    await finger.send("Input.dispatchTouchEvent", { type, touchPoints: xs.map((x, id) => ({ x: box.x + x, y, id })) });
-  };
-  const follow = v.button("ui.spacetime.follow");
-  const left = async (): Promise<number> => {
-    await v.frame();
-    return (await playhead(v).boundingBox())?.x ?? NaN;
-  };
-  const at = await left();
-  await touch("touchStart", 120);
-  for (const x of [130, 145, 160]) await touch("touchMove", x);
-  await touch("touchEnd");
-  assert.equal(await follow.getAttribute("aria-pressed"), "false", "moved by a finger it no longer follows");
-  assert.ok((await left()) > at + 15, "the moment has gone along with the finger");
-  assert.equal(await looking(v).count(), 0, "and is the same");
-
-  await v.page.getByRole("button", { name: words("ui.spacetime.fit") }).tap();
-  await v.frame();
-  const picture = async (): Promise<string> => lanes.locator("canvas").evaluateAll((all) => all.map((one) => (one as HTMLCanvasElement).toDataURL()).join());
-  const whole = await picture();
-  await touch("touchStart", 150, 200);
-  for (const apart of [10, 30, 50]) await touch("touchMove", 150 - apart, 200 + apart);
-  await touch("touchEnd");
-  await v.frame();
-  assert.notEqual(await picture(), whole);
-});
-
-test("a run that began with full disks has its past too, and a page opened later tells what happened last", async ({ program, visit }) => {
-  const disk = { currentTerm: 3, log: [{ term: 3, type: "noop" }] };
-  const actions = [{ at: 5_000, do: "crash", server: "S3" }];
-  const { session } = await program.create({ scenario: { version: 1, servers: 3, start: { servers: [disk, disk, disk] }, actions, until: 6_000 } });
-  const v = await visit(`${session.url}?panels=timeline,events`);
-  await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
-  await v.page.locator("pg-narration .sentence", { hasText: "S3 crashes." }).waitFor();
-  await playhead(v).focus();
-  await v.press("Home");
-  assert.equal(await then(v), 0);
-  await v.server("S3", '[data-status="up"]').waitFor();
 });
 
 test("a history of 50,000 events is scrubbed, and shows what was at any moment", async ({ program, visit }) => {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -26,25 +27,8 @@ test("what a server knows is there: configuration, timers, disk, and how a leade
   assert.equal(await row.filter({ hasText: words("ui.inspector.probe") }).count(), 4);
   await v.runTo("a follower that is replicated to", ({ servers }) => Object.values(servers.find((s) => s.server === server)?.peers ?? {}).some(({ state }) => state === "replicate"));
   await row.filter({ hasText: words("ui.inspector.replicate") }).first().waitFor();
-});
 
-test("what is not on disk yet is in flight", async ({ still }) => {
-  const v = await still({}, { panels: ["state"] });
-  const [first] = await v.names();
-  assert.ok(first !== undefined);
-  await v.act({ do: "disk", server: first, write: 50_000 });
-  await v.act({ do: "timeout", server: first });
-  await v.shows((await v.keyframe()).seq);
-  await v.select(first);
-  const term = await v.fact("currentTerm");
-  assert.equal(await v.fact(words("ui.inspector.inFlight")), `${words("ui.inspector.inFlightTerm", { term })} · ${words("ui.inspector.inFlightVote", { vote: first })}`);
-  await v.runTo("the vote on disk", ({ servers }) => servers.find((s) => s.server === first)?.disk.votedFor === first);
-  assert.equal(await v.fact(words("ui.inspector.inFlight")), words("ui.none"));
-});
-
-test("a message is shown in full while it is under way, and after it has arrived", async ({ still }) => {
-  const v = await still({}, { panels: ["state"] });
-  const { server } = await v.elect();
+  check("a message is shown in full while it is under way, and after it has arrived");
   await v.runTo("a message of its own", ({ messages }) => messages.some(({ from, type }) => from === server && type === "AppendEntries"));
   const drawn = v.page.locator('pg-ring [data-message][data-type="AppendEntries"]').first();
   const id = Number(await drawn.getAttribute("data-message"));
@@ -69,11 +53,10 @@ test("a message is shown in full while it is under way, and after it has arrived
 });
 
 test("what the last event has changed is marked, looking back as well, and by more than colour", async ({ still }) => {
-  const v = await still({}, { panels: ["timeline", "events", "state"] });
+  const v = await still({}, { panels: ["timeline", "state"] });
   const { server } = await v.elect();
   await v.select(server);
   const vote = await v.stream.event("a candidate's own vote", (event) => event.kind === "vote" && event.server === server && event.reason === "self");
-  await v.page.locator(`pg-events li[data-seq] button`).first().waitFor();
   await v.page.getByRole("slider", { name: words("ui.spacetime.moment") }).focus();
   for (let step = 0; step < 400 && (await v.now()) > vote.at; step++) {
     await v.press("ArrowLeft");
@@ -84,19 +67,21 @@ test("what the last event has changed is marked, looking back as well, and by mo
   assert.ok((await marked(v).count()) >= 3);
   const sign = await v.page.locator("pg-inspector dd[data-changed]").first().evaluate((dd) => getComputedStyle(dd, "::before").content);
   assert.match(sign, /◆/);
+  await noViolationsInBothThemes(v.page, "with marks");
   // The others have changed nothing at that instant.
   const other = (await v.names()).find((name) => name !== server) ?? "";
   await v.select(other);
   await marked(v).first().waitFor({ state: "detached" });
-});
 
-for (const [lang, colorScheme] of [["en", "light"], ["zh", "dark"]] as const) {
-  test(`axe finds nothing in a full inspector (${lang}, ${colorScheme})`, async ({ still }) => {
-    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang, panels: ["state"] });
-    const { server } = await v.elect();
-    await v.select(server);
-    await v.runTo("a commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));
-    await marked(v).first().waitFor();
-    await noViolations(v.page, "with marks");
-  });
-}
+  check("what is not on disk yet is in flight");
+  await v.press("End");
+  await v.page.getByTestId("looking").waitFor({ state: "detached" });
+  await v.act({ do: "disk", server: other, write: 50_000 });
+  await v.act({ do: "timeout", server: other });
+  await v.shows((await v.keyframe()).seq);
+  await v.select(other);
+  const term = await v.fact("currentTerm");
+  assert.equal(await v.fact(words("ui.inspector.inFlight")), `${words("ui.inspector.inFlightTerm", { term })} · ${words("ui.inspector.inFlightVote", { vote: other })}`);
+  await v.runTo("the vote on disk", ({ servers }) => servers.find((s) => s.server === other)?.disk.votedFor === other);
+  assert.equal(await v.fact(words("ui.inspector.inFlight")), words("ui.none"));
+});

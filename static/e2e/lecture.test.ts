@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { classKey, closeJoinDialog } from "./support/classroom";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
@@ -74,29 +75,6 @@ test("a student whose class isn't in session can continue the lesson", async ({ 
   assert.match(page.url(), /class\/K7M2QX/);
 });
 
-test("a poll leaves the projector's buttons in view, and an old leader stays marked", async ({ program, visit }) => {
-  const body = new URLSearchParams({ lesson: "one-lecture" });
-  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
-  const teacher = await visit(url, { viewport: { width: 1280, height: 720 } });
-  const projector = new Learner(teacher.page);
-  await projector.openStep(5);
-  await teacher.page.locator("pg-ring", { hasText: "old leader" }).waitFor();
-  await projector.use("explore");
-  await teacher.button("ui.class.wins").click();
-  await teacher.page.locator("pg-poll .hindered").waitFor();
-  const parts = teacher.page.locator("pg-poll, pg-player .card > .body");
-  const overflow = () => parts.evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
-  assert.deepEqual(await overflow(), [0, 0]);
-  await teacher.button("ui.class.close").click();
-  await teacher.page.locator(".poll-bars").waitFor();
-  assert.deepEqual(await overflow(), [0, 0]);
-  await teacher.button("ui.class.large").click();
-  const [votes, buttons] = await Promise.all(
-    [".poll-bars", ".poll .row"].map((one) => teacher.page.locator(one).boundingBox()),
-  );
-  assert.ok(votes && buttons && votes.y + votes.height <= buttons.y, "large text hides some votes");
-});
-
 test("the projector never shows the key, and the private link continues the class", async ({ program, visit }) => {
   const teacher = await visit(`${program.url}/teaching`, { permissions: ["clipboard-read", "clipboard-write"] });
   const { page } = teacher;
@@ -147,7 +125,7 @@ function isAtLeast([selector, percent]: readonly [string, number]): boolean {
   return sizes.length > 0 && Math.min(...sizes) > percent - 0.01;
 }
 
-test("large text is as large on the wall at every resolution, and the logs get the room", async ({
+test("a poll leaves the projector's buttons in view, and large text suits every resolution", async ({
   program,
   visit,
 }) => {
@@ -156,7 +134,25 @@ test("large text is as large on the wall at every resolution, and the logs get t
   const teacher = await visit(url, { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   const { page } = teacher;
   const projector = new Learner(page);
+  await teacher.page.locator("pg-ring", { hasText: "old leader" }).waitFor();
+  await projector.use("explore");
+  await teacher.button("ui.class.wins").click();
+  await teacher.page.locator("pg-poll .hindered").waitFor();
+  const parts = teacher.page.locator("pg-poll, pg-player .card > .body");
+  const overflow = () => parts.evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
+  assert.deepEqual(await overflow(), [0, 0]);
+  await teacher.button("ui.class.close").click();
+  await teacher.page.locator(".poll-bars").waitFor();
+  assert.deepEqual(await overflow(), [0, 0]);
   await teacher.button("ui.class.large").click();
+  const [votes, buttons] = await Promise.all(
+    [".poll-bars", ".poll .row"].map((one) => teacher.page.locator(one).boundingBox()),
+  );
+  assert.ok(votes && buttons && votes.y + votes.height <= buttons.y, "large text hides some votes");
+
+  check("large text is as large on the wall at every resolution, and the logs get the room");
+  await teacher.button("ui.class.clear").click();
+  await projector.next(); // back to the lesson
   await projector.next();
   for (const height of [720, 1080, 2160]) {
     await page.setViewportSize({ width: (height * 16) / 9, height });
@@ -168,26 +164,6 @@ test("large text is as large on the wall at every resolution, and the logs get t
   }
 });
 
-test("a second device opens on the class's card, and either device turns the cards", async ({ program, visit }) => {
-  const body = new URLSearchParams({ lesson: "one-lecture", step: "election" });
-  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
-  const lectern = (await visit(url, { reducedMotion: "reduce" })).page;
-  const shows = (page: typeof lectern, n: number): Promise<void> =>
-    page.locator(`pg-player[data-spot="election card/${n}/0"]:not([data-busy])`).waitFor();
-  await shows(lectern, 0);
-  await lectern.keyboard.press("PageDown");
-  await shows(lectern, 1);
-
-  const laptop = (await visit(url, { reducedMotion: "reduce" })).page;
-  await shows(laptop, 1);
-  await laptop.keyboard.press("PageDown");
-  await shows(lectern, 2);
-  await lectern.reload();
-  await shows(lectern, 2);
-  await lectern.keyboard.press("PageUp");
-  await shows(laptop, 1);
-});
-
 test("a tab that was closed during a run reopens on the card that the run led to", async ({ program, visit }) => {
   const body = new URLSearchParams({ lesson: "one-lecture", step: "election" });
   const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
@@ -196,10 +172,22 @@ test("a tab that was closed during a run reopens on the card that the run led to
     { do: "seek", at: 151_483 },
   ])
     assert.ok((await fetch(`${url}/do`, { method: "POST", body: JSON.stringify(command) })).ok);
-  const { page } = await visit(url, { reducedMotion: "reduce" });
-  const code = (await page.locator(".join b").innerText()).replace("-", "");
+  const { page: lectern } = await visit(url, { reducedMotion: "reduce" });
+  const code = (await lectern.locator(".join b").innerText()).replace("-", "");
   const student = await visit(`${program.url}/class/${code}`);
-  for (const one of [page, student.page]) await one.locator('pg-player[data-spot="election card/1/0"]').waitFor();
+  const shows = (page: typeof lectern, n: number): Promise<void> =>
+    page.locator(`pg-player[data-spot="election card/${n}/0"]:not([data-busy])`).waitFor();
+  for (const page of [lectern, student.page]) await shows(page, 1);
+
+  check("a second device opens on the class's card, and either device turns the cards");
+  const laptop = (await visit(url, { reducedMotion: "reduce" })).page;
+  await shows(laptop, 1);
+  await laptop.keyboard.press("PageDown");
+  await shows(lectern, 2);
+  await lectern.reload();
+  await shows(lectern, 2);
+  await lectern.keyboard.press("PageUp");
+  await shows(laptop, 1);
 });
 
 test("a lecturer leaves nothing on a shared computer", async ({ program, visit }) => {
@@ -225,6 +213,8 @@ test("a lecturer leaves nothing on a shared computer", async ({ program, visit }
 
   await teacher.fromSiteMenu("ui.class.teach.menu");
   await closeJoinDialog(page);
+  assert.equal(await page.locator("html").getAttribute("data-panel"), null, "a class opens no panels");
+  assert.equal(await page.locator("[data-teach]").count(), 0, "a class can't be started twice");
   const key = await classKey(page);
   await page.request.post(`${page.url()}/do`, { data: { do: "crash", server: "S5" } });
   await page.waitForFunction((id) => localStorage.getItem("pg-backups")?.includes(id), key);

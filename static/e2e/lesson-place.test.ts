@@ -37,9 +37,16 @@ test("two tabs show the same card, whichever is used", async ({ program, visit }
 });
 
 test("Learn leads back to the closing exercises until they are over", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/lessons/one-leader?step=survive`);
+  const v = await visit(`${program.url}/lessons/one-leader?step=survive`, { viewport: { width: 360, height: 640 } });
+  const { page } = v;
   const learner = new Learner(page);
   await learner.playUntil(({ id }) => id.includes("The write is on all three running servers"));
+  for (const server of ["S3", "S4", "S5"]) await v.cell(server, 3).getByText("x=1").waitFor();
+  assert.deepEqual(
+    await page.locator(".applied-value").allTextContents(),
+    ["1", "1", "1"],
+    "the table agrees with the card",
+  );
   const exercise = page.locator(".practice:has(.skip-exercise):has(.figure) .card .body");
   await page.evaluate(pressObviousButton, "result");
   const question = await exercise.innerText();

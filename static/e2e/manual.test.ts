@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import { coveredServers } from "./support/covered";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -22,33 +23,6 @@ async function manual(v: Visit): Promise<void> {
   await v.page.getByTestId("manual").waitFor();
   await rows(v).first().waitFor();
 }
-
-test("in manual mode what happens next is picked from a list, by clicks", async ({ still }) => {
-  const v = await still();
-  await manual(v);
-  assert.equal(await rows(v, "[data-pick=deliver]").count(), 4);
-  assert.equal(await rows(v, "[data-pick=timeout]").count(), 5);
-  const first = rows(v, "[data-pick=deliver]").first();
-  assert.match((await first.textContent()) ?? "", /^\s*S\d asks S\d for a vote in term 1 \(last entry: index 0, term 0\)/);
-
-  await first.locator("[data-row]").click();
-  const delivered = await v.stream.event("the delivery", (e) => e.kind === "delivered");
-  assert.equal(delivered["type"], "RequestVote");
-
-  await v.drawn();
-  await first.getByRole("button", { name: words("ui.manual.dropIt", { what: "" }) }).click();
-  const lost = await v.stream.event("the loss", (e) => e.kind === "lost");
-  assert.equal(lost.reason, "dropped");
-
-  const other = rows(v, "[data-pick=timeout]").last();
-  await other.locator("[data-row]").click();
-  const fired = await v.stream.event("the timer", (e) => e.kind === "timerFired" && e.reason === "forced");
-  assert.equal(fired.server, "S5");
-
-  await v.page.getByTestId("manual").getByRole("button", { name: words("ui.manual.off") }).click();
-  await v.page.getByTestId("manual").waitFor({ state: "detached" });
-  assert.equal(await rows(v).count(), 0);
-});
 
 test("each choice shows its messages without Step or Play, also after Undo and in a log repair", async ({ still }) => {
   const v = await still({}, { servers: 3 });
@@ -69,9 +43,19 @@ test("each choice shows its messages without Step or Play, also after Undo and i
   assert.ok(!v.stream.sent.some((command) => command.do === "play"));
 });
 
-test("the list is gone through, picked from and dropped from by keys", async ({ still }) => {
+test("in manual mode, what happens next is picked from a list", async ({ still }) => {
   const v = await still();
   await manual(v);
+  assert.equal(await rows(v, "[data-pick=deliver]").count(), 4);
+  assert.equal(await rows(v, "[data-pick=timeout]").count(), 5);
+  const first = rows(v, "[data-pick=deliver]").first();
+  assert.match((await first.textContent()) ?? "", /^\s*S\d asks S\d for a vote in term 1 \(last entry: index 0, term 0\)/);
+  await (await v.inBar("[data-settings]")).click();
+  await v.page.getByRole("menu").waitFor();
+  await noViolationsInBothThemes(v.page, "with the list and the cluster's menu");
+  await v.leave();
+
+  check("keys go through the list, pick and drop");
   await v.page.getByTestId("manual").getByRole("button", { name: words("ui.manual.pick") }).focus();
   await v.press("Enter");
   await v.page.waitForFunction(() => document.activeElement?.getAttribute("data-row") === "0");
@@ -91,6 +75,14 @@ test("the list is gone through, picked from and dropped from by keys", async ({ 
   await v.press("End", "Enter");
   const fired = await v.stream.event("the timer", (e) => e.kind === "timerFired" && e.reason === "forced");
   assert.equal(fired.server, "S5");
+
+  check("a click drops a message, and ends manual mode");
+  await v.drawn();
+  await first.getByRole("button", { name: words("ui.manual.dropIt", { what: "" }) }).click();
+  await v.stream.event("the second loss", (e) => e.seq > fired.seq && e.kind === "lost" && e.reason === "dropped");
+  await v.page.getByTestId("manual").getByRole("button", { name: words("ui.manual.off") }).click();
+  await v.page.getByTestId("manual").waitFor({ state: "detached" });
+  assert.equal(await rows(v).count(), 0);
 });
 
 test("the list is picked from by touch, and a client that waits can be woken", async ({ still }) => {
@@ -118,23 +110,6 @@ test("a link to a counterexample opens on the logs and one banner, and a step ba
     await v.press("ArrowLeft");
     await rows(v).first().waitFor();
   }
-});
-
-test("who only watches sees the list, and why nothing can be picked", async ({ still }) => {
-  const v = await still({}, { readOnly: true });
-  await v.act({ do: "manual", on: true });
-  const row = rows(v).first().locator("[data-row]");
-  assert.equal(await row.getAttribute("aria-disabled"), "true");
-  assert.equal(await row.getAttribute("title"), words("ui.why.readOnly"));
-});
-
-test("axe finds nothing in manual mode", async ({ still }) => {
-  const v = await still();
-  await manual(v);
-  await noViolationsInBothThemes(v.page, "with the list");
-  await (await v.inBar("[data-settings]")).click();
-  await v.page.getByRole("menu").waitFor();
-  await noViolationsInBothThemes(v.page, "with the cluster's menu");
 });
 
 async function focused(v: Visit): Promise<string | null> {

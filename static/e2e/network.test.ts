@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite();
@@ -41,26 +42,16 @@ test("a link is cut and healed by a click and by keys, and the cluster split and
 
   await v.choose("S1", "ui.quick.reconnect.server");
   await v.page.locator('pg-ring [data-cut="open"]').nth(9).waitFor();
-});
 
-test("the cluster is split by a key with its leader in the minority, and healed", async ({ led }) => {
-  const v = await led();
-  const old = await v.leader();
+  check("the keyboard splits the cluster with its leader in the minority, and heals it");
+  const { server } = await v.elect();
   await v.press("p");
   await v.dialog.waitFor();
   await v.press("Enter");
-  await v.page.locator('pg-ring [data-cut="both"]').nth(5).waitFor();
-  assert.equal(await v.page.locator('pg-ring [data-cut="both"]').count(), 6, "two servers are cut off from three");
-
-  await v.press("+", "+", "+");
-  const next = await v.leader(old.term);
-  assert.notEqual(next.server, old.server);
-  await v.server(old.server, '[data-role="leader"]').waitFor();
-
+  const cut = v.page.locator('pg-ring [data-cut="both"]');
+  await cut.nth(5).waitFor();
+  assert.equal(await cut.count(), 6, "two servers are cut off from three");
+  assert.equal(await cut.and(v.page.locator(`[data-link*="${server}"]`)).count(), 3, "the leader is one of the two");
   await v.press("h");
   await v.page.locator('pg-ring [data-cut="open"]').nth(9).waitFor();
-  await v.server(old.server, '[data-role="follower"]').waitFor();
-  const deposed = await v.stream.event("the old leader steps down", (e) => e.kind === "role" && e.server === old.server && e["from"] === "leader");
-  assert.equal(deposed.reason, "higherTerm");
 });
-

@@ -1,11 +1,27 @@
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite();
 
-test("in the palette arrow keys choose, what is impossible says why and stays, and an act is found by its name", async ({ still }) => {
+test("what is typed before a dialog's script has come does nothing to the cluster", async ({ still }) => {
   const v = await still();
+  let come = (): void => {};
+  const wait = new Promise<void>((resolve) => (come = resolve));
+  await v.page.route("**/panels.js", async (route) => {
+    await wait;
+    await route.continue();
+  });
+  await v.page.reload({ waitUntil: "domcontentloaded" });
+  await v.connection("open");
+  await v.press("w", "k", "e");
+  come();
+  await v.dialog.waitFor();
+  assert.deepEqual(v.stream.sent.filter((command) => command.do !== "pause"), []);
+
+  check("in the palette arrow keys choose, what is impossible says why and stays, and an act is found by its name");
+  await v.leave();
   await v.press("Control+k");
   await v.page.keyboard.type("heal all");
   const heal = v.dialog.getByRole("option", { name: words("ui.healAll") });
@@ -31,10 +47,8 @@ test("in the palette arrow keys choose, what is impossible says why and stays, a
   await v.press("Enter");
   await v.server("S2", '[data-status="crashed"]').waitFor();
   assert.equal(await v.dialog.count(), 0);
-});
 
-test("a dialog can be opened again the moment it is closed", async ({ still }) => {
-  const v = await still();
+  check("a dialog can be opened again the moment it is closed");
   await v.press("Control+k");
   await v.dialog.waitFor();
   await v.page.evaluate(() => {
@@ -44,22 +58,6 @@ test("a dialog can be opened again the moment it is closed", async ({ still }) =
   });
   await v.frame();
   await v.dialog.getByRole("option").first().waitFor();
-});
-
-test("what is typed before a dialog's script has come does nothing to the cluster", async ({ still }) => {
-  const v = await still();
-  let come = (): void => {};
-  const wait = new Promise<void>((resolve) => (come = resolve));
-  await v.page.route("**/panels.js", async (route) => {
-    await wait;
-    await route.continue();
-  });
-  await v.page.reload({ waitUntil: "domcontentloaded" });
-  await v.connection("open");
-  await v.press("w", "k", "e");
-  come();
-  await v.dialog.waitFor();
-  assert.deepEqual(v.stream.sent.filter((command) => command.do !== "pause"), []);
 });
 
 test("the palette opens by its button and a tap, and finds by the page's language and by English", async ({ still }) => {
@@ -103,10 +101,8 @@ test("RaftScope's keys do here what they do there", async ({ still }) => {
   await v.drawn();
   const { state } = await v.keyframe();
   assert.equal(state.operations.filter(({ returned }) => returned === undefined).length >= 3, true);
-});
 
-test("the help lists every key that there is", async ({ still }) => {
-  const v = await still();
+  check("the help lists every key that there is");
   await v.press("?");
   const shown = (await v.dialog.locator(".keys kbd").allTextContents()).map((text) => text.trim());
   for (const key of ["Ctrl K", "Space", ".", "→", "←", "1–9", "Enter", ..."EKSZCRTABLFWXPHN?"]) assert.ok(shown.includes(key), key);

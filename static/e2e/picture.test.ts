@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 
-test("votes are counted while a candidate collects them", async ({ still }) => {
-  const v = await still();
+test("the ring and the logs show votes, a leader, its snapshot, and the entry that it is left with", async ({ still }) => {
+  const v = await still({}, { panels: ["logs"] });
   const { servers } = await v.runTo("a vote of another server", (s) => s.servers.some(({ role, votes }) => role === "candidate" && votes.length === 2));
   const candidate = servers.find(({ votes }) => votes.length === 2);
   assert.ok(candidate);
@@ -17,11 +18,10 @@ test("votes are counted while a candidate collects them", async ({ still }) => {
   const caption = words("ui.ring.votesOf", { votes: "2", voters: "5" });
   await v.page.locator("pg-ring .caption", { hasText: caption }).waitFor();
   assert.match((await v.server(candidate.server).getAttribute("aria-label")) ?? "", new RegExp(words("ui.ring.votes", { votes: "S" })));
-});
 
-test("a leader has an inner ring, and in its followers' rows nextIndex and matchIndex; its snapshot is a block for all that it stands for", async ({ still }) => {
-  const v = await still({}, { panels: ["logs"] });
-  const { server } = await v.elect();
+  check("a leader has an inner ring, marks for nextIndex and matchIndex, and a block for its snapshot");
+  const old = await v.elect();
+  const { server } = old;
   for (const name of await v.names()) {
     const look = await v.server(name).evaluate((drawn) => {
       const style = (part: string): CSSStyleDeclaration | undefined => {
@@ -53,12 +53,29 @@ test("a leader has an inner ring, and in its followers' rows nextIndex and match
   assert.equal(await block.getAttribute("colspan"), "2");
   assert.equal(await v.cell(server, 1).count(), 0);
   assert.equal(await block.getAttribute("title"), words("ui.log.snapshot", { index: "2", term: "1" }));
+
+  check("what an old leader's log has beyond the others is marked, by a sign and in words");
+  const others = (await v.names()).filter((name) => name !== old.server);
+  await v.act({ do: "partition", groups: [[old.server], others] });
+  await v.act({ do: "write", key: "y", value: "1", to: old.server });
+  await v.elect(old.term);
+  // The old leader's log starts after its snapshot.
+  await v.runTo("both logs", ({ servers }) => {
+    const lengths = new Map(servers.map(({ server, log }) => [server, log.length]));
+    return lengths.get(old.server) === 1 && others.some((name) => (lengths.get(name) ?? 0) >= 3);
+  });
+  const cell = v.cell(old.server, 3, "[data-conflict]");
+  await cell.waitFor();
+  assert.ok((await cell.getAttribute("title"))?.endsWith(words("ui.log.conflicts")));
+  const first = v.page.locator("pg-logs [data-conflict]").first();
+  assert.equal(await first.evaluate((one) => getComputedStyle(one, "::before").content.slice(0, 3)), '"≠"');
+  assert.equal(await v.page.locator(`pg-logs [data-conflict]:not([data-server="${old.server}"])`).count(), 0);
 });
 
 test("learners, servers that join or leave, and those outside are told apart", async ({ still }) => {
   const v = await still(undefined, { servers: 4 });
   const { server: leader } = await v.elect();
-  const [leaving = "", staying = "", removed = ""] = (await v.names()).filter((name) => name !== leader);
+  const [leaving = "", , removed = ""] = (await v.names()).filter((name) => name !== leader);
   await committed(v, leader, 1);
   await v.act({ do: "addServer", server: "S5", learner: true });
   await committed(v, leader, 2);
@@ -68,24 +85,17 @@ test("learners, servers that join or leave, and those outside are told apart", a
   await v.server(removed, '[data-membership="outside"]').waitFor();
   await v.page.locator("pg-ring .caption", { hasText: words("ui.member.outside") }).waitFor();
   await v.act({ do: "configure", manualLeave: true });
-  await v.act({ do: "joint", servers: [leader, staying, "S5"] });
+  await v.act({ do: "joint", servers: [leader, "S5"] });
   await committed(v, leader, 4);
   await v.server("S5", '[data-membership="joining"]').waitFor();
   await v.server(leaving, '[data-membership="leaving"]').waitFor();
-  await v.server(staying, '[data-membership="voter"]').waitFor();
+  await v.server(leader, '[data-membership="voter"]').waitFor();
   for (const [name, word] of [["S5", "ui.member.joining"], [leaving, "ui.member.leaving"], [removed, "ui.member.outside"]] as const) {
     assert.match((await v.server(name).getAttribute("aria-label")) ?? "", new RegExp(words(word)));
   }
-});
 
-test("a candidate counts the votes of both halves of a joint configuration", async ({ still }) => {
-  const v = await still(undefined, { servers: 3 });
-  const { server: leader } = await v.elect();
-  const [other = "", leaving = ""] = (await v.names()).filter((name) => name !== leader);
-  await committed(v, leader, 1);
-  await v.act({ do: "configure", manualLeave: true });
-  await v.act({ do: "joint", servers: [leader, other] });
-  await v.runTo("the joint configuration everywhere", ({ servers }) => servers.every(({ log }) => log.length === 2));
+  check("a candidate counts the votes of both halves of a joint configuration");
+  await v.runTo("the joint configuration on a server that leaves", ({ servers }) => servers.some(({ server, log }) => server === leaving && log.length === 4));
   await v.act({ do: "crash", server: leader });
   await v.act({ do: "timeout", server: leaving });
   await v.runTo("the vote of its own", ({ servers }) => servers.some(({ server, votes }) => server === leaving && votes.length === 1));
@@ -96,41 +106,7 @@ test("a candidate counts the votes of both halves of a joint configuration", asy
   await v.page.locator("pg-ring .caption", { hasText: caption }).waitFor();
 });
 
-test("a leader that hands over says so in the picture and in the table", async ({ still }) => {
-  const v = await still();
-  const { server: leader } = await v.elect();
-  const [to = ""] = (await v.names()).filter((name) => name !== leader);
-  await committed(v, leader, 1);
-  await v.act({ do: "freeze", server: to });
-  await v.act({ do: "transfer", to });
-  const says = words("ui.ring.handsTo", { to });
-  await v.page.locator(`[data-badge="transfer"][data-of="${leader}"]`, { hasText: to }).waitFor();
-  assert.ok(((await v.server(leader).getAttribute("aria-label")) ?? "").includes(says));
-  await v.fromSiteMenu("ui.view.table");
-  await v.page.locator('pg-table [data-table="servers"] [data-of="condition"]', { hasText: says }).waitFor();
-  await v.runTo("the end of the handover", ({ servers }) => servers.every(({ transfer }) => transfer === undefined));
-  await v.page.locator('pg-table [data-table="servers"] [data-of="condition"]', { hasText: says }).waitFor({ state: "detached" });
-});
-
-test("a slow disk, what is not on it yet, a false clock and a full inbox are marked, and said", async ({ still }) => {
-  const v = await still();
-  const { server: leader } = await v.elect();
-  const [odd = "", frozen = ""] = (await v.names()).filter((name) => name !== leader);
-  await v.act({ do: "disk", server: odd, write: 200_000 });
-  await v.act({ do: "drift", server: odd, rate: 1.5 });
-  await v.act({ do: "freeze", server: frozen });
-  await v.runTo("an entry that is not on the disk", ({ servers }) => {
-    const [slow, still] = [odd, frozen].map((name) => servers.find(({ server }) => server === name));
-    return slow !== undefined && still !== undefined && slow.log.length > slow.disk.lastIndex && still.inbox.length > 0;
-  });
-  await v.page.locator(`[data-badge="disk"][data-of="${odd}"]`, { hasText: "+1 · 200 ms" }).waitFor();
-  await v.page.locator(`[data-badge="clock"][data-of="${odd}"]`, { hasText: "×1.5" }).waitFor();
-  await v.page.locator(`[data-badge="inbox"][data-of="${frozen}"]`).waitFor();
-  const said = (await v.server(odd).getAttribute("aria-label")) ?? "";
-  assert.ok(said.includes(words("ui.ring.rate", { rate: "1.5" })) && said.includes("1 entry not yet on disk"), said);
-});
-
-test("a partition stands as areas behind the servers, a single cut as none, and a one-way cut shows where nothing passes", async ({ still }) => {
+test("the ring shows partitions, cuts, a server's conditions and a handover", async ({ still }) => {
   const v = await still();
   const areas = v.page.locator("pg-ring [data-area]");
   const shown = async (): Promise<readonly (string | null)[]> => areas.evaluateAll((all) => all.map((one) => one.getAttribute("data-area")));
@@ -153,45 +129,60 @@ test("a partition stands as areas behind the servers, a single cut as none, and 
   await v.link("S1", "S2", '[data-cut="forth"]').waitFor();
   const there = await angle(v, "S1-S2");
   assert.equal(Math.round(Math.abs(there - back)), 180);
+
+  check("a slow disk, what is not on it yet, a false clock and a full inbox are marked, and said");
+  await v.act({ do: "healAll" });
+  const { server: leader } = await v.elect();
+  const [odd = "", frozen = ""] = (await v.names()).filter((name) => name !== leader);
+  await v.act({ do: "disk", server: odd, write: 200_000 });
+  await v.act({ do: "drift", server: odd, rate: 1.5 });
+  await v.act({ do: "freeze", server: frozen });
+  await v.runTo("an entry that is not on the disk", ({ servers }) => {
+    const [slow, still] = [odd, frozen].map((name) => servers.find(({ server }) => server === name));
+    return slow !== undefined && still !== undefined && slow.log.length > slow.disk.lastIndex && still.inbox.length > 0;
+  });
+  await v.page.locator(`[data-badge="disk"][data-of="${odd}"]`, { hasText: "+1 · 200 ms" }).waitFor();
+  await v.page.locator(`[data-badge="clock"][data-of="${odd}"]`, { hasText: "×1.5" }).waitFor();
+  await v.page.locator(`[data-badge="inbox"][data-of="${frozen}"]`).waitFor();
+  const said = (await v.server(odd).getAttribute("aria-label")) ?? "";
+  assert.ok(said.includes(words("ui.ring.rate", { rate: "1.5" })) && said.includes("1 entry not yet on disk"), said);
+
+  check("a leader that hands over says so in the picture and in the table");
+  const to = frozen; // so that the handover lasts
+  await committed(v, leader, 1);
+  await v.act({ do: "transfer", to });
+  const says = words("ui.ring.handsTo", { to });
+  await v.page.locator(`[data-badge="transfer"][data-of="${leader}"]`, { hasText: to }).waitFor();
+  assert.ok(((await v.server(leader).getAttribute("aria-label")) ?? "").includes(says));
+  await v.fromSiteMenu("ui.view.table");
+  await v.page.locator('pg-table [data-table="servers"] [data-of="condition"]', { hasText: says }).waitFor();
+  await v.runTo("the end of the handover", ({ servers }) => servers.every(({ transfer }) => transfer === undefined));
+  await v.page.locator('pg-table [data-table="servers"] [data-of="condition"]', { hasText: says }).waitFor({ state: "detached" });
 });
 
-for (const [servers, width, height] of [[5, 1440, 900], [9, 1440, 900], [9, 390, 844]] as const) {
-  test(`labels of a still picture hide nothing: ${servers} servers, ${width} wide`, async ({ still }) => {
-    const v = await still({ viewport: { width, height } }, { servers });
-    await v.open("state");
-    await v.runTo("a crowd", ({ messages }) => messages.length > servers);
-    // The ring above a phone's sheet has little room for the long labels of requests, so wait for replies too.
-    if (width < 700) await v.runTo("replies", ({ messages }) => messages.filter(({ type }) => type === "RequestVoteReply").length > 4);
-    const labels = await boxes(v, "pg-ring .message .word");
-    assert.ok(labels.length >= 3, `${labels.length} labels`);
-    assert.equal(await v.page.locator("pg-ring [data-message] .heading").count(), await v.page.locator("pg-ring [data-message]").count(), "each shows its direction");
-    const tallies = await boxes(v, "pg-ring .server-label .caption, pg-ring .server .name");
-    for (const [i, label] of labels.entries()) {
-      for (const other of [...tallies, ...labels.slice(i + 1)]) {
-        assert.ok(!overlap(label, other), `${JSON.stringify(label)} lies on ${JSON.stringify(other)}`);
-      }
+test(`the labels of a still picture of nine servers hide nothing`, async ({ still }) => {
+  const v = await still({}, { servers: 9, panels: ["state"] });
+  check("on a desktop");
+  await v.runTo("a crowd", ({ messages }) => messages.length > 9);
+  await labelsHideNothing(v);
+  check("on a phone");
+  await v.page.setViewportSize({ width: 390, height: 844 });
+  // The ring above a phone's sheet has little room for the long labels of requests, so wait for replies too.
+  await v.runTo("replies", ({ messages }) => messages.filter(({ type }) => type === "RequestVoteReply").length > 4);
+  await labelsHideNothing(v);
+});
+
+async function labelsHideNothing(v: Visit): Promise<void> {
+  const labels = await boxes(v, "pg-ring .message .word");
+  assert.ok(labels.length >= 3, `${labels.length} labels`);
+  assert.equal(await v.page.locator("pg-ring [data-message] .heading").count(), await v.page.locator("pg-ring [data-message]").count(), "each shows its direction");
+  const tallies = await boxes(v, "pg-ring .server-label .caption, pg-ring .server .name");
+  for (const [i, label] of labels.entries()) {
+    for (const other of [...tallies, ...labels.slice(i + 1)]) {
+      assert.ok(!overlap(label, other), `${JSON.stringify(label)} lies on ${JSON.stringify(other)}`);
     }
-  });
+  }
 }
-
-test("what an old leader's log has beyond the others is marked, by a sign and in words", async ({ still }) => {
-  const v = await still({}, { panels: ["logs"] });
-  const old = await v.elect();
-  const others = (await v.names()).filter((name) => name !== old.server);
-  await v.act({ do: "partition", groups: [[old.server], others] });
-  await v.act({ do: "write", key: "y", value: "1", to: old.server });
-  await v.elect(old.term);
-  await v.runTo("both logs", ({ servers }) => {
-    const lengths = new Map(servers.map(({ server, log }) => [server, log.length]));
-    return (lengths.get(old.server) ?? 0) >= 2 && others.some((name) => (lengths.get(name) ?? 0) >= 2);
-  });
-  const cell = v.cell(old.server, 2, "[data-conflict]");
-  await cell.waitFor();
-  assert.ok((await cell.getAttribute("title"))?.endsWith(words("ui.log.conflicts")));
-  const first = v.page.locator("pg-logs [data-conflict]").first();
-  assert.equal(await first.evaluate((one) => getComputedStyle(one, "::before").content.slice(0, 3)), '"≠"');
-  assert.equal(await v.page.locator(`pg-logs [data-conflict]:not([data-server="${old.server}"])`).count(), 0);
-});
 
 test("a long log keeps its place while it is read, follows its end when that is in sight, and keys lead through its entries", async ({ still }) => {
   const v = await still({}, { panels: ["logs"] });

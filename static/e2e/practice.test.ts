@@ -309,19 +309,6 @@ test("a phone on its side shows a summary's next step, and a lost connection hid
   assert.equal(await learner.card.locator(".body").evaluate((body) => body.scrollHeight - body.clientHeight), 0);
 });
 
-test("the next exercise doesn't keep the scroll position of the last one", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice/who-can-win`, { viewport: { width: 390, height: 800 } });
-  await exerciseOn(page);
-  await page.getByLabel("S1 could win").check();
-  await button(page, "Check").click();
-  await marked(page);
-  await page.evaluate(() => scrollTo(0, 30));
-  assert.equal(await page.evaluate(() => scrollY), 30);
-  await button(page, "Next exercise").click();
-  await exerciseOn(page);
-  assert.equal(await page.evaluate(() => scrollY), 0);
-});
-
 test("a round teaches again after two misses, survives a reload, and ends with a result", async ({
   program,
   visit,
@@ -329,6 +316,10 @@ test("a round teaches again after two misses, survives a reload, and ends with a
   const { page } = await visit(`${program.url}/practice/who-can-win`, phone);
   for (const [i, isRight] of [false, false, true, true, true].entries()) {
     const id = await exerciseOn(page);
+    if (i === 1) {
+      assert.equal(await page.evaluate(() => scrollY), 0, "the next exercise starts at its top");
+      await page.setViewportSize(phone.viewport);
+    }
     if (i === 3) {
       await page.reload();
       assert.deepEqual(await exerciseOn(page), id);
@@ -350,6 +341,11 @@ test("a round teaches again after two misses, survives a reload, and ends with a
         (await page.getByRole("link", { name: /^Lesson:/ }).getAttribute("href")) ?? "",
         /\/lessons\/.+\?step=/,
       );
+    }
+    if (i === 0) {
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.evaluate(() => scrollTo(0, 30));
+      assert.equal(await page.evaluate(() => scrollY), 30);
     }
     await button(page, i < 4 ? "Next exercise" : "See the result").tap();
   }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { noViolations, noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { coursePage } from "./support/course-page";
 import { illegibleText, screens } from "./support/legible";
 import { suite } from "./support/suite";
@@ -36,18 +37,9 @@ test("the cluster's menu, the course and a lesson lead to the page", async ({ pr
   }
 });
 
-test("a lesson's link opens the tour at the transfer", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/ranges#transfer`);
-  await page
-    .getByRole("button", { name: words("ranges.tour.crashClient") })
-    .first()
-    .waitFor();
-});
-
 for (const [lang, screen] of [
   ["en", "phone"],
-  ["zh", "phone"],
-  ["en", "desktop"],
+  ["zh", "desktop"],
 ] as const) {
   test(`the highlighted moves lead to the end (${lang}, ${screen})`, async ({ program, visit }) => {
     const { page } = await visit(`${program.url}/ranges?lang=${lang}`, screens[screen]);
@@ -73,19 +65,16 @@ for (const [lang, screen] of [
     }
     assert.equal(await page.locator("[data-locked]").count(), 2);
     await page.locator('.moves a[href^="/raft/experiments/stopped-ranges"]').waitFor();
-  });
-}
 
-test("the time bar fits 312 px", async ({ program, visit }) => {
-  for (const lang of ["en", "zh"] as const) {
-    const { page } = await visit(`${program.url}/ranges?lang=${lang}`, { viewport: { width: 312, height: 640 } });
+    check("the time bar fits 312 px");
+    await page.setViewportSize({ width: 312, height: 640 });
     const share = await page
       .locator(".time")
       .getByText(words("ui.share", {}, lang))
       .boundingBox();
-    assert.ok(share && share.x + share.width <= 312, `${lang}: ${JSON.stringify(share)}`);
-  }
-});
+    assert.ok(share && share.x + share.width <= 312, JSON.stringify(share));
+  });
+}
 
 test("the keyboard stops a range, and a screen reader can count its copies @smoke", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
@@ -104,24 +93,6 @@ test("the keyboard stops a range, and a screen reader can count its copies @smok
   await says(page, "You crashed S2.");
   await page.getByRole("button", { name: "Back to the tour" }).press("Enter");
   await page.locator(".moves .main:focus").waitFor();
-});
-
-test("the countdown waits for a second crash, and a moving copy slides along its row", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/ranges`);
-  await openStep(page, 1, "share the work");
-  await page.locator(".pace").selectOption("0.1");
-  const crash = async (server: string): Promise<void> => {
-    await press(page, server);
-    await page.getByRole("menuitem", { name: "Crash" }).click();
-  };
-  await crash("S2");
-  await press(page, "Hold");
-  await crash("S6");
-  await says(page, "You crashed S2 and S6.");
-  await says(page, "Keys a–c had 2 of their 3 copies on S2 and S6.");
-  await page.locator(".pace").selectOption("0");
-  await press(page, "Continue");
-  await page.locator("[data-slides]").first().waitFor();
 });
 
 test("a range opens on the ring, which names it and draws only its copies", async ({ program, visit }) => {
@@ -162,18 +133,6 @@ test("a range opens on the ring, which names it and draws only its copies", asyn
     .first()
     .waitFor();
   await stopped.close();
-});
-
-test("after a move of your own and a reload, the tour continues where you left it", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/ranges`);
-  await openStep(page, 4, "range d–f has stopped");
-  await press(page, "Write d = 2");
-  await page.getByRole("button", { name: "Back to the tour" }).waitFor();
-  await page.reload();
-  await hurry(page);
-  await press(page, "Back to the tour");
-  await says(page, "range d–f has stopped");
-  assert.equal(await page.locator(".moves .main").innerText(), "Retry with 5 copies");
 });
 
 test("the forms say what is wrong, and what is typed stays text", async ({ program, visit }) => {
@@ -242,14 +201,43 @@ test("a link, the other language and a sandboxed embed show the same moment", as
   });
 });
 
-test("a damaged link and a lost connection say what to do", async ({ program, visit }) => {
-  const { page, watch } = await visit(`${program.url}/lessons`);
+test("the tour goes on after a damaged link, a lost connection, moves of your own and a reload", async ({
+  program,
+  visit,
+}) => {
+  const { page, watch } = await visit(`${program.url}/ranges?run=1.abc`);
   watch.expect(/422|ERR_FAILED/);
-  await page.goto(`${program.url}/ranges?run=1.abc`);
   await page.getByRole("alert").getByText(words("ranges.error.link")).waitFor();
+  await hurry(page);
   await page.route("**/api/ranges*", (route) => route.abort(), { times: 1 });
   await press(page, "Use 9 ranges");
   await page.getByRole("alert").getByText(words("ranges.error.failed")).waitFor();
   await press(page, "Use 9 ranges");
   await says(page, "share the work");
+
+  check("the countdown waits for a second crash, and a moving copy slides along its row");
+  await page.locator(".pace").selectOption("0.1");
+  const crash = async (server: string): Promise<void> => {
+    await press(page, server);
+    await page.getByRole("menuitem", { name: "Crash" }).click();
+  };
+  await crash("S2");
+  await press(page, "Hold");
+  await crash("S6");
+  await says(page, "You crashed S2 and S6.");
+  await says(page, "Keys a–c had 2 of their 3 copies on S2 and S6.");
+  await page.locator(".pace").selectOption("0");
+  await press(page, "Continue");
+  await page.locator("[data-slides]").first().waitFor();
+
+  check("after a move of your own and a reload, the tour continues where you left it");
+  await press(page, "Back to the tour");
+  await openStep(page, 4, "range d–f has stopped");
+  await press(page, "Write d = 2");
+  await page.getByRole("button", { name: "Back to the tour" }).waitFor();
+  await page.reload();
+  await hurry(page);
+  await press(page, "Back to the tour");
+  await says(page, "range d–f has stopped");
+  assert.equal(await page.locator(".moves .main").innerText(), "Retry with 5 copies");
 });

@@ -2,24 +2,35 @@ import assert from "node:assert/strict";
 
 import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
-import type { Visit } from "./support/visit";
 
 const test = suite();
-
-async function openRepeat(v: Visit): Promise<void> {
-  await v.page.keyboard.press("Control+K");
-  await v.page.locator("pg-palette input:focus").fill("repeat");
-  await v.press("Enter");
-}
 
 test("a crashed leader is repeated from the front page on a phone, and an example opens", async ({ still }) => {
   const v = await still({ viewport: { width: 360, height: 640 } }, { seed: 7 });
   const { server } = await v.elect();
   await v.act({ do: "crash", server });
   await v.elect(1);
+  check("closing the dialog cancels the runs");
+  v.watch.expect(/repeat|Failed to load resource/);
+  const laterParts = /\/repeat\?.*done=/;
+  await v.page.route(laterParts, () => undefined); // never answered
+  const requested = v.page.waitForRequest(laterParts);
   await v.page.getByRole("button", { name: words("ui.next.more"), exact: true }).click();
   await v.button("ui.repeat").click();
+  await requested;
+  await v.dialog.getByRole("progressbar", { name: /^\d+ of 1,000 runs/ }).waitFor();
+  await Promise.all([v.page.waitForEvent("requestfailed", (request) => laterParts.test(request.url())), v.leave()]);
+
+  check("a failure can be retried, and the outcomes lead to examples");
+  await v.page.unroute(laterParts);
+  await v.page.route(laterParts, (route) => route.fulfill({ status: 409 }), { times: 1 });
+  await v.press("Control+K");
+  await v.page.locator("pg-palette input:focus").fill("repeat");
+  await v.press("Enter");
+  await v.dialog.getByText(words("ui.repeat.changed")).waitFor();
+  await v.button("ui.repeat.retry").click();
   await v.dialog
     .getByRole("status")
     .getByText(words("ui.repeat.safe", { runs: "1,000" }))
@@ -47,23 +58,4 @@ test("a viewer sees how often a broken rule causes a violation, in Chinese", asy
   await v.page.getByRole("menuitem", { name: words("ui.repeat", {}, "zh") }).click();
   await v.dialog.locator('.summary[data-state="done"] .failure').waitFor();
   assert.match(await v.dialog.locator('[data-outcome="safety.electionSafety"]').innerText(), /违反：选举安全性/);
-});
-
-test("closing the dialog cancels the runs, and a failure can be retried", async ({ still }) => {
-  const v = await still({}, { seed: 7 });
-  v.watch.expect(/repeat|Failed to load resource/);
-  const laterParts = /\/repeat\?.*done=/;
-  await v.page.route(laterParts, () => undefined); // never answered
-  const requested = v.page.waitForRequest(laterParts);
-  await openRepeat(v);
-  await requested;
-  await v.dialog.getByRole("progressbar", { name: /^\d+ of 1,000 runs/ }).waitFor();
-  await Promise.all([v.page.waitForEvent("requestfailed", (request) => laterParts.test(request.url())), v.leave()]);
-
-  await v.page.unroute(laterParts);
-  await v.page.route(laterParts, (route) => route.fulfill({ status: 409 }), { times: 1 });
-  await openRepeat(v);
-  await v.dialog.getByText(words("ui.repeat.changed")).waitFor();
-  await v.button("ui.repeat.retry").click();
-  await v.dialog.getByText(words("ui.repeat.safe", { runs: "1,000" })).waitFor();
 });

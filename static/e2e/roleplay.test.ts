@@ -42,26 +42,27 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
   await noViolations(page, "with the damage");
 });
 
-for (const [width, height] of [
-  [360, 560],
-  [560, 360],
-] as const) {
-  test(`a ${width}×${height} screen shows the question, and then its Check button`, async ({ program, visit }) => {
-    const url = `${program.url}/practice/be-leader?level=3&seed=3&lang=zh`;
-    const { page } = await visit(url, { ...phone, viewport: { width, height } });
-    const isShown = async (selector: string): Promise<void> => {
-      const box = await page.locator(selector).boundingBox();
-      assert.ok(box !== null && box.y >= -1 && box.y + box.height <= height + 1, `${selector}: ${JSON.stringify(box)}`);
-    };
-    await isShown(".exercise .prompt");
-    for (const name of ["matchIndex", "nextIndex"])
-      await page.getByRole("radiogroup", { name }).getByRole("radio").first().tap();
-    await isShown(".exercise footer .main");
-  });
-}
+test("a low screen shows the question and then Check, and a leader moves matchIndex and nextIndex by keyboard", async ({
+  program,
+  visit,
+}) => {
+  const url = `${program.url}/practice/be-leader?level=3&seed=3&lang=zh`;
+  const { page } = await visit(url, { ...phone, viewport: { width: 560, height: 360 } });
+  const isShown = async (selector: string): Promise<void> => {
+    const [box, height] = [await page.locator(selector).boundingBox(), page.viewportSize()?.height ?? 0];
+    assert.ok(
+      box && box.y >= -1 && box.y + box.height <= height + 1,
+      `${selector} in ${height} px: ${JSON.stringify(box)}`,
+    );
+  };
+  await isShown(".exercise .prompt");
+  for (const name of ["matchIndex", "nextIndex"])
+    await page.getByRole("radiogroup", { name }).getByRole("radio").first().tap();
+  await isShown(".exercise footer .main");
 
-test("a leader moves matchIndex and nextIndex with the keyboard", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice/be-leader?level=3&seed=3&lang=zh`, phone);
+  await page.setViewportSize({ width: 360, height: 560 });
+  await page.goto(url);
+  await isShown(".exercise .prompt");
   const picked = (name: string) => page.getByRole("radiogroup", { name }).getByRole("radio", { checked: true });
   await page.getByRole("radiogroup", { name: "matchIndex" }).getByRole("radio").first().press("Space");
   await picked("matchIndex").waitFor();
@@ -69,6 +70,7 @@ test("a leader moves matchIndex and nextIndex with the keyboard", async ({ progr
   await noViolations(page, "with a leader's turn");
   await page.keyboard.press("Tab");
   await page.keyboard.press("ArrowRight");
+  await isShown(".exercise footer .main");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   assert.equal(await marked(page), "wrong");

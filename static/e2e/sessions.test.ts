@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { Playground } from "./support/playground";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -14,7 +15,7 @@ async function start(v: Visit): Promise<void> {
   await v.server("S1", ':not([data-term="0"])').waitFor();
 }
 
-test("two browsers have two clusters that know nothing of each other", async ({ visit }) => {
+test("each browser has its own cluster, returns to it, and can share or replace it", async ({ program, visit }) => {
   const [one, other] = await Promise.all([visit(), visit()]);
   assert.notEqual(one.page.url(), other.page.url());
   await start(one);
@@ -25,50 +26,36 @@ test("two browsers have two clusters that know nothing of each other", async ({ 
   await other.leader();
   assert.equal(await other.page.locator('pg-ring [data-status="up"]').count(), 5);
   assert.deepEqual(other.stream.events.filter((event) => event.kind === "crashed"), []);
-});
 
-test("a reload returns to the same cluster, and so does the front page", async ({ program, visit }) => {
-  const v = await visit();
-  await start(v);
-  await v.press("1", "k");
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  const url = v.page.url();
-  const before = await v.seq();
+  check("a reload returns to the same cluster, and so does the front page");
+  const url = one.page.url();
+  const before = await one.seq();
 
-  await v.page.reload();
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  await v.connection("open");
-  assert.ok((await v.seq()) >= before);
+  await one.page.reload();
+  await one.server("S1", '[data-status="crashed"]').waitFor();
+  await one.connection("open");
+  assert.ok((await one.seq()) >= before);
 
-  await v.page.goto(program.url);
-  assert.equal(v.page.url(), url);
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-});
+  await one.page.goto(program.url);
+  assert.equal(one.page.url(), url);
+  await one.server("S1", '[data-status="crashed"]').waitFor();
 
-test("the cluster's menu starts a new cluster of another size and algorithm", async ({ visit }) => {
-  const v = await visit();
-  await start(v);
-  await v.press("1", "k");
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  const url = v.page.url();
-  await v.page.getByRole("button", { name: "Raft · 5 servers" }).click();
-  for (const name of ["7", "Multi-Paxos"]) await v.page.getByRole("menuitemradio", { name }).click();
-  await v.item("ui.systems").click();
-  await v.page.waitForURL((now) => now.href !== url);
-  await v.connection("open");
-  assert.equal(await v.page.locator('pg-ring [data-status="up"]').count(), 7);
-  await v.page.getByRole("button", { name: "Paxos · 7 servers" }).waitFor();
-});
-
-test("two windows on one cluster see the same", async ({ led, visit }) => {
-  const one = await led();
-  const { server } = await one.leader();
-  const two = await visit(one.page.url());
-  await two.connection("open");
-  await one.press(server.slice(1), "k");
-  await two.server(server, '[data-status="crashed"]').waitFor();
-  await two.pause();
+  check("two windows on one cluster see the same");
+  await other.page.goto(url);
+  await other.connection("open");
+  await one.press("2", "k");
+  await other.server("S2", '[data-status="crashed"]').waitFor();
+  await other.pause();
   await one.paused();
+
+  check("the cluster's menu starts a new cluster of another size and algorithm");
+  await one.page.getByRole("button", { name: "Raft · 5 servers" }).click();
+  for (const name of ["7", "Multi-Paxos"]) await one.page.getByRole("menuitemradio", { name }).click();
+  await one.item("ui.systems").click();
+  await one.page.waitForURL((now) => now.href !== url);
+  await one.connection("open");
+  assert.equal(await one.page.locator('pg-ring [data-status="up"]').count(), 7);
+  await one.page.getByRole("button", { name: "Paxos · 7 servers" }).waitFor();
 });
 
 test("a read-only page shows everything and changes nothing", async ({ still }) => {
@@ -83,6 +70,12 @@ test("a read-only page shows everything and changes nothing", async ({ still }) 
 
   await v.act({ do: "crash", server });
   await v.server(server, '[data-status="crashed"]').waitFor();
+
+  check("manual mode's list says why nothing can be picked");
+  await v.act({ do: "manual", on: true });
+  const row = v.page.locator("pg-manual li [data-row]").first();
+  assert.equal(await row.getAttribute("aria-disabled"), "true");
+  assert.equal(await row.getAttribute("title"), why);
 });
 
 test("clusters of one server and of nine are played with as well", async ({ program, visit }) => {

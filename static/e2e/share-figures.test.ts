@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { PATIENCE } from "./support/stream";
 import { type Stage, suite } from "./support/suite";
 
@@ -46,7 +47,7 @@ async function fromDisk(beside: Page, body: (page: Page) => Promise<void>) {
   }
 }
 
-test("Share saves a figure and the logs", async (stage) => {
+test("Share saves the logs, a figure and animations", async (stage) => {
   const dialog = await shareDialog(stage);
   await dialog.getByLabel(words("ui.share.image")).check();
   await dialog.locator("select[name=picture]").selectOption("logs");
@@ -64,10 +65,8 @@ test("Share saves a figure and the logs", async (stage) => {
   const figure = await saved(dialog.getByRole("button", { name: words("ui.share.figure.download") }));
   assert.equal(figure.name, "raft-figure.html");
   assert.match(figure.bytes.toString(), /<script id="payload"/);
-});
 
-test("Share saves an animation as GIF and as WebM, and can cancel that", async (stage) => {
-  const dialog = await shareDialog(stage);
+  check("Share saves an animation as GIF and as WebM, and can cancel that");
   await dialog.getByLabel(words("ui.share.animation")).check();
   const format = dialog.locator("select[name=format]");
   await format.selectOption("webm");

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import type { Locator } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite({ flags: ["-base-path", "/raft/"] });
@@ -161,29 +162,8 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.ok((await embed.locator("textarea").inputValue()).startsWith(`<iframe src="${figure.suggestedFilename()}"`));
 });
 
-test("Embed previews this run with the live ring, which is readable on a phone and starts", async ({ still }) => {
-  const v = await still({ viewport: { width: 426, height: 900 } });
-  const { server } = await v.elect();
-  await v.act({ do: "crash", server });
-  await v.fromSiteMenu("ui.share");
-  await v.page.locator("pg-share [data-act=embed]").click();
-  await v.page.locator("pg-share select[name=what]").selectOption("moment");
-  // On a phone, the preview is scaled down, so measure the embed itself.
-  const preview = v.page;
-  await preview.setViewportSize({ width: 360, height: 600 });
-  await preview.goto(await v.page.locator('pg-share iframe[src*="scenario="]').evaluate(({ src }: HTMLIFrameElement) => src));
-  const crashed = `pg-ring [data-server="${server}"][data-status="crashed"]`;
-  await preview.locator(`.poster ${crashed}`).waitFor();
-  await preview.locator("a.begin").click({ trial: true });
-  const sizes = await preview.locator(".poster .servers text").evaluateAll((all: SVGTextElement[]) => all.map((text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0)));
-  assert.ok(sizes.length >= 5 && sizes.every((size) => size >= 11.5), sizes.join());
-  await preview.locator("a.begin").click();
-  await preview.locator(`.stage ${crashed}`).waitFor();
-  assert.equal(await preview.locator(".moves button:visible").count(), 3);
-});
-
 test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {
-  const v = await still({ viewport: { width: 360, height: 640 } }, { servers: 3 });
+  const v = await still({ viewport: { width: 360, height: 640 } });
   const section = v.page.locator("pg-share");
   const chooseGoal = async (): Promise<void> => {
     await v.fromSiteMenu("ui.share", "en");
@@ -208,6 +188,26 @@ test("a run is saved as a lesson step with the goal that was chosen, or the dial
   const [download] = await Promise.all([v.page.waitForEvent("download"), section.locator("footer .main").click(), asked]);
   assert.equal(download.suggestedFilename(), "raft-lesson.zip");
   assert.ok((await readFile(await download.path())).includes("my-lesson/lesson.yaml"));
+
+  check("Embed previews this run with the live ring, which is readable on a phone and starts");
+  await v.leave();
+  const { server } = await v.elect();
+  await v.act({ do: "crash", server });
+  await v.fromSiteMenu("ui.share");
+  await v.page.locator("pg-share [data-act=embed]").click();
+  await v.page.locator("pg-share select[name=what]").selectOption("moment");
+  // On a phone, the preview is scaled down, so measure the embed itself.
+  const preview = v.page;
+  await preview.setViewportSize({ width: 360, height: 600 });
+  await preview.goto(await v.page.locator('pg-share iframe[src*="scenario="]').evaluate(({ src }: HTMLIFrameElement) => src));
+  const crashed = `pg-ring [data-server="${server}"][data-status="crashed"]`;
+  await preview.locator(`.poster ${crashed}`).waitFor();
+  await preview.locator("a.begin").click({ trial: true });
+  const sizes = await preview.locator(".poster .servers text").evaluateAll((all: SVGTextElement[]) => all.map((text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0)));
+  assert.ok(sizes.length >= 5 && sizes.every((size) => size >= 11.5), sizes.join());
+  await preview.locator("a.begin").click();
+  await preview.locator(`.stage ${crashed}`).waitFor();
+  assert.equal(await preview.locator(".moves button:visible").count(), 3);
 });
 
 test("the tabs, the close button and the one primary button stay in place, and a still marks an overwrite", async ({ still }) => {

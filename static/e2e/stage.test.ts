@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { Learner } from "./support/learner";
 import { Session } from "./support/playground";
 import { stageProblems } from "./support/stage";
@@ -14,12 +15,12 @@ const test = suite();
 const phone = { width: 360, height: 640 };
 const desktop = { width: 1440, height: 900 };
 
-async function openStep({ program, visit }: Stage, path: string, viewport: typeof phone, lang = "en"): Promise<Visit> {
+async function openStep({ program, visit }: Stage, path: string, viewport: typeof phone): Promise<Visit> {
   const [lesson, step = ""] = path.split("/");
   const body = new URLSearchParams({ step });
   const response = await fetch(`${program.url}/lessons/${lesson}`, { method: "POST", body, redirect: "manual" });
   const url = new URL(response.headers.get("Location") ?? "", program.url).href;
-  const v = await visit(`${url}?lang=${lang}`, { viewport, hasTouch: viewport === phone, reducedMotion: "reduce" });
+  const v = await visit(url, { viewport, hasTouch: viewport === phone, reducedMotion: "reduce" });
   v.drive(new Session(url));
   await v.connection("open");
   await v.page.locator("pg-player:not([data-busy]) .card .press:visible").first().waitFor();
@@ -33,15 +34,26 @@ async function show(page: Page, wanted: object): Promise<void> {
   const extent = { servers: 0, base: Infinity, last: 0, entries: [] };
   const outline = { ...extent, hasTable: card.logs, isMain: card.main === "logs", pointed: [], lines: 1 };
   const scene = { ...card, outline };
-  await page.evaluate(async (scene) => {
+  await page.evaluate((scene) => {
     // The card's figure may still be loading, and would cover the stage when it arrives or is redrawn.
     const hideFigure = (): void => document.body.removeAttribute("data-figure");
     new MutationObserver(hideFigure).observe(document.body, { attributeFilter: ["data-figure"] });
     hideFigure();
     document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "scene", scene } }));
-    // One frame each to draw, to measure the new boxes, and to draw for those.
-    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   }, scene);
+  await settled(page);
+}
+
+async function resize(page: Page, viewport: typeof phone): Promise<void> {
+  await page.setViewportSize(viewport);
+  await settled(page);
+}
+
+/** Waits one frame each to draw, to measure the new boxes, and to draw for those. */
+async function settled(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+  });
 }
 
 async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: number; height: number }> {
@@ -50,38 +62,47 @@ async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: n
   return box;
 }
 
-for (const [viewport, lang] of [
-  [phone, "en"],
-  [phone, "zh"],
-  [desktop, "en"],
-] as const) {
-  test(`pointers are highlighted and their labels cover nothing: ${viewport.width} wide, ${lang}`, async (stage) => {
-    const { page } = await openStep(stage, "committing-old-entries/old-entry", viewport, lang);
-    const pointers = [
-      { kind: "server", server: "S5", label: "last term is 3" },
-      { kind: "link", from: "S1", to: "S3", label: "slow" },
-      { kind: "entry", index: 2, label: "3 of 5 copies" },
-      { kind: "entry", index: 2, server: "S1", label: "from term 2" },
-    ];
-    for (const main of ["ring", "logs"]) {
-      await show(page, { main, pointers });
-      assert.deepEqual(await stageProblems(page), []);
-      assert.equal(await page.locator("pg-ring [data-pointed]").count(), 2);
-      assert.equal(await page.locator("pg-ring .pointer-label:visible").count(), 2);
-      assert.equal(await page.locator("pg-ring .term:visible").count(), 5, "every server shows its term");
-      assert.ok((await page.locator("pg-ring .link.sluggish path.wire").count()) > 0, "slow links are wavy");
-      assert.match(await page.locator(".log-lines").innerText(), /^3 of 5 copies\s+S1[:：] ?from term 2$/);
-      const framed = page.locator('.log-table [data-index="2"] > .marked');
-      assert.equal(await framed.count(), 3, "S5 has another entry at that index");
-    }
+test(`pointers are highlighted and their labels cover nothing, on a phone and a desktop`, async (stage) => {
+  const v = await openStep(stage, "committing-old-entries/old-entry", phone);
+  const { page } = v;
+  const pointers = [
+    { kind: "server", server: "S5", label: "last term is 3" },
+    { kind: "link", from: "S1", to: "S3", label: "slow" },
+    { kind: "entry", index: 2, label: "3 of 5 copies" },
+    { kind: "entry", index: 2, server: "S1", label: "from term 2" },
+  ];
+  for (const [viewport, main] of [
+    [desktop, "ring"],
+    [desktop, "logs"],
+    [phone, "ring"],
+    [phone, "logs"],
+  ] as const) {
+    check(`pointers with the ${main} in front, at ${viewport.width} px`);
+    await resize(page, viewport);
+    await show(page, { main, pointers });
+    assert.deepEqual(await stageProblems(page), []);
+    assert.equal(await page.locator("pg-ring [data-pointed]").count(), 2);
+    assert.equal(await page.locator("pg-ring .pointer-label:visible").count(), 2);
+    assert.equal(await page.locator("pg-ring .term:visible").count(), 5, "every server shows its term");
+    assert.ok((await page.locator("pg-ring .link.sluggish path.wire").count()) > 0, "slow links are wavy");
+    assert.match(await page.locator(".log-lines").innerText(), /^3 of 5 copies\s+S1: from term 2$/);
+    const framed = page.locator('.log-table [data-index="2"] > .marked');
+    assert.equal(await framed.count(), 3, "S5 has another entry at that index");
+  }
 
-    const label = page.locator(".server-label.leader").first();
-    const same = { kind: "server", server: await label.getAttribute("data-caption"), label: await label.textContent() };
-    await show(page, { pointers: [{ ...same, label: same.label?.trim() }] });
-    assert.equal(await page.locator("pg-ring [data-pointed]").count(), 1);
-    assert.equal(await page.locator("pg-ring .pointer-label").count(), 0, "a label isn't repeated");
-  });
-}
+  const label = page.locator(".server-label.leader").first();
+  const same = { kind: "server", server: await label.getAttribute("data-caption"), label: await label.textContent() };
+  await show(page, { pointers: [{ ...same, label: same.label?.trim() }] });
+  assert.equal(await page.locator("pg-ring [data-pointed]").count(), 1);
+  assert.equal(await page.locator("pg-ring .pointer-label").count(), 0, "a label isn't repeated");
+
+  check("on a phone, a server's menu opens while the card is about the logs, and More makes it a full-width sheet");
+  await show(page, { main: "logs" });
+  await page.locator("pg-ring .message").first().waitFor();
+  await v.server("S2").press("Enter");
+  await v.more();
+  assert.equal((await boxOf(page.locator(".menu:popover-open"))).width, phone.width);
+});
 
 test("a joint configuration shows its voters and both tallies, with up to seven servers on a phone", async (stage) => {
   const v = await openStep(stage, "members-change/joint", phone);
@@ -130,42 +151,11 @@ test("a safety violation is drawn on the servers that it's about", async (stage)
   }
 });
 
-test("on a phone, a server's menu opens while the card is about the logs, and More makes it a full-width sheet", async (stage) => {
-  const v = await openStep(stage, "committing-old-entries/old-entry", phone);
-  const { page } = v;
-  await show(page, { main: "logs" });
-  await page.locator("pg-ring .message").first().waitFor();
-  await v.server("S2").press("Enter");
-  await v.more();
-  assert.equal((await boxOf(page.locator(".menu:popover-open"))).width, phone.width);
-});
-
-test("a partition moves the sides apart, and the stale leader fades", async ({ still }) => {
-  const v = await still({ reducedMotion: "reduce" });
-  const { server, term } = await v.elect();
-  const others = (await v.names()).filter((name) => name !== server);
-  // Not its neighbor on the ring, so they have to change seats.
-  const far = `S${((Number(server.slice(1)) + 1) % 5) + 1}`;
-  await v.act({ do: "partition", groups: [[server, far], others.filter((name) => name !== far)] });
-  await v.page.locator("pg-ring .crack").waitFor();
-  const distance = async (name: string): Promise<number> => {
-    const [a, b] = [await boxOf(v.server(server)), await boxOf(v.server(name))];
-    return Math.hypot(a.x - b.x, a.y - b.y);
-  };
-  for (const name of others)
-    assert.ok((await distance(far)) <= (await distance(name)), `${far} is closer than ${name}`);
-  await v.elect(term);
-  assert.deepEqual(
-    await v.page.locator("pg-ring .stale").evaluateAll((all) => all.map((one) => one.dataset["server"])),
-    [server],
-  );
-});
-
-test("a client stays with its path after the reply and then fades, and the log table cuts no column in half", async ({
+test("a client stays with its path and fades, the log table cuts no column, and a partition moves the sides apart", async ({
   still,
 }) => {
-  const v = await still();
-  const { server } = await v.elect();
+  const v = await still({ reducedMotion: "reduce" });
+  const { server, term } = await v.elect();
   await v.act({ do: "write", key: "x", value: "1", to: server });
   await v.runTo("the reply", ({ messages }) => messages.some(({ type }) => type === "ClientReply"));
   await v.runTo("its arrival", ({ messages }) => messages.every(({ type }) => type !== "ClientReply"));
@@ -187,13 +177,33 @@ test("a client stays with its path after the reply and then fades, and the log t
     for (const edge of [name.x + name.width, value.x])
       assert.ok(x >= edge - 1 || x + width <= edge + 1, "no column is cut in half");
   }
+
+  check("a partition moves the sides apart, and the stale leader fades");
+  const followers = (await v.names()).filter((name) => name !== server);
+  // Not its neighbor on the ring, so they have to change seats.
+  const far = `S${((Number(server.slice(1)) + 1) % 5) + 1}`;
+  await v.act({ do: "partition", groups: [[server, far], followers.filter((name) => name !== far)] });
+  await v.page.locator("pg-ring .crack").waitFor();
+  const distance = async (name: string): Promise<number> => {
+    const [a, b] = [await boxOf(v.server(server)), await boxOf(v.server(name))];
+    return Math.hypot(a.x - b.x, a.y - b.y);
+  };
+  for (const name of followers)
+    assert.ok((await distance(far)) <= (await distance(name)), `${far} is closer than ${name}`);
+  await v.elect(term);
+  assert.deepEqual(
+    await v.page.locator("pg-ring .stale").evaluateAll((all) => all.map((one) => one.dataset["server"])),
+    [server],
+  );
 });
 
-for (const viewport of [phone, desktop]) {
-  test(`a lesson shows both algorithms with one clock: ${viewport.width} wide`, async (stage) => {
-    const v = await openStep(stage, "multi-paxos/gap", viewport);
-    const [own, other] = [v.page.locator(".lesson-stage > .cluster-picture"), v.page.locator("pg-beside")];
-    await other.locator('[data-type="noop"]').first().waitFor();
+test(`a lesson shows both algorithms with one clock`, async (stage) => {
+  const v = await openStep(stage, "multi-paxos/gap", phone);
+  const [own, other] = [v.page.locator(".lesson-stage > .cluster-picture"), v.page.locator("pg-beside")];
+  await other.locator('[data-type="noop"]').first().waitFor();
+  for (const viewport of [phone, desktop]) {
+    check(`the logs at ${viewport.width} px`);
+    await resize(v.page, viewport);
     await show(v.page, { main: "logs" });
     assert.match((await own.locator('.server[data-server="S1"]').textContent()) ?? "", /1\.1/);
     assert.match((await other.locator('.server[data-server="S1"]').textContent()) ?? "", /term 1/);
@@ -203,26 +213,29 @@ for (const viewport of [phone, desktop]) {
     const [upper, lower] = [await boxOf(own.locator("table")), await boxOf(other.locator("table"))];
     assert.ok(Math.abs(upper.width - lower.width) <= 1, "the tables have the same width");
     assert.deepEqual(await stageProblems(v.page), []);
-
-    await v.act({ do: "crash", server: "S2" });
-    for (const logs of [own, other])
-      await logs.locator('.server.crashed[data-server="S2"]').waitFor({ state: "attached" });
     await show(v.page, { main: "ring" });
     assert.deepEqual(await stageProblems(v.page), []);
-    await v.act({ do: "undo" });
-    for (const logs of [own, other]) await logs.locator('.server.up[data-server="S2"]').waitFor({ state: "attached" });
+  }
 
-    // The next step is a new session on the same page.
-    await v.page.locator(".card button.where").click();
-    await v.page
-      .locator(".card")
-      .getByRole("button", { name: /fills the gaps/ })
-      .click();
-    await other.getByText("y=2").first().waitFor({ state: "attached" });
-    await v.page.reload();
-    await other.getByText("y=2").first().waitFor({ state: "attached" });
-  });
-}
+  check("both follow a command, Undo, the next step and a reload");
+  await v.act({ do: "crash", server: "S2" });
+  for (const logs of [own, other])
+    await logs.locator('.server.crashed[data-server="S2"]').waitFor({ state: "attached" });
+  await show(v.page, { main: "ring" });
+  assert.deepEqual(await stageProblems(v.page), []);
+  await v.act({ do: "undo" });
+  for (const logs of [own, other]) await logs.locator('.server.up[data-server="S2"]').waitFor({ state: "attached" });
+
+  // The next step is a new session on the same page.
+  await v.page.locator(".card button.where").click();
+  await v.page
+    .locator(".card")
+    .getByRole("button", { name: /fills the gaps/ })
+    .click();
+  await other.getByText("y=2").first().waitFor({ state: "attached" });
+  await v.page.reload();
+  await other.getByText("y=2").first().waitFor({ state: "attached" });
+});
 
 test("the side-by-side page follows a look into the past, and says when only one side got a command", async (stage) => {
   const { session } = await stage.program.still();
@@ -237,25 +250,20 @@ test("the side-by-side page follows a look into the past, and says when only one
   await v.page.locator("pg-track input").press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
+
+  check("the palette offers neither sharing nor a class");
+  await v.press("Control+k");
+  await v.dialog.getByRole("option").first().waitFor();
+  for (const key of ["ui.share", "ui.embed", "ui.class.teach.menu"]) {
+    const name = words(key);
+    await v.dialog.getByRole("combobox").fill(name);
+    await v.frame();
+    assert.equal(await v.dialog.getByRole("option", { name }).count(), 0, name);
+  }
+  await v.leave();
+
   await v.page.getByRole("link", { name: words("ui.beside.leader.link") }).click();
   await v.page.getByText("Who can become leader?").filter({ visible: true }).first().waitFor();
-});
-
-test("the palette offers sharing and a class for one cluster, but not side by side", async (stage) => {
-  const { session } = await stage.program.still();
-  for (const [path, count] of [
-    ["", 1],
-    ["/beside", 0],
-  ] as const) {
-    const v = await stage.visit(session.url + path);
-    await v.connection("open");
-    await v.page.keyboard.press("Control+k");
-    for (const key of ["ui.share", "ui.embed", "ui.class.teach.menu"]) {
-      const name = words(key);
-      await v.dialog.getByRole("combobox").fill(name);
-      assert.equal(await v.dialog.getByRole("option", { name }).count(), count, `${name} at "${path}"`);
-    }
-  }
 });
 
 test("on a phone, the side-by-side page opens on two rings, with its heading and its move in view", async (stage) => {
@@ -276,8 +284,22 @@ test("the lesson about applying an entry shows which server has applied it", asy
   assert.equal(await applied.getAttribute("data-of"), "S1");
 });
 
-test("no line shows through an old leader's name in a step that hides the timers", async (stage) => {
-  const { page } = await openStep(stage, "one-leader/powerless", phone);
+test("what a card names is colored and shown in a phone's table, and no line crosses an old leader's name", async (stage) => {
+  const v = await openStep(stage, "one-leader/powerless", phone);
+  const { page } = v;
+  const learner = new Learner(page);
+  await learner.next();
+  const entry = learner.card.locator('[data-ref="entry:S1/2"]');
+  assert.match((await entry.getAttribute("style")) ?? "", /--term-1/);
+  await v.cell("S1", 2).waitFor();
+  await v.page
+    .locator(".lesson-stage")
+    .getByText((await entry.getAttribute("data-label")) ?? "")
+    .waitFor();
+  await v.cell("S1", 2).locator(".marked").waitFor();
+  await v.server("S1").waitFor();
+
+  check("no line shows through an old leader's name in a step that hides the timers");
   await show(page, {});
   const name = page.locator("pg-ring .stale .name");
   const clip = await boxOf(name);

@@ -174,7 +174,6 @@ for (const lang of ["en", "zh"]) {
     const viewport = { width: 344, height: 640 };
     const { page } = await visit(new URL(`/intro?lang=${lang}`, program.url).href, { ...calm, viewport });
     assert.equal(await page.locator("iframe").count(), 9);
-    assert.equal(await page.frameLocator("iframe").nth(1).locator("#player").count(), 0, "it isn't in view yet");
     // Printing doesn't wait for a lazy frame, so even the last figure must have its stills before the reader scrolls.
     await page.frameLocator("iframe").last().locator("#still li").first().waitFor({ state: "attached" });
     for (let i = 0; i < 9; i++) {

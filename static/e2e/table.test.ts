@@ -1,36 +1,16 @@
 import assert from "node:assert/strict";
-import { noViolations } from "./support/axe";
+import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import type { State } from "./support/stream";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 
-test("the tables say what the picture shows, server by server and message by message", async ({ still }) => {
+test("the tables have the picture's menus and facts", async ({ still }) => {
   const v = await still();
-  await tables(v);
-  assert.equal(await v.page.locator("pg-ring").isVisible(), false);
-  const { servers } = await v.runTo("a leader", (now) => now.servers.some(({ role }) => role === "leader"));
-  const leader = servers.find(({ role }) => role === "leader")?.server ?? "";
-  await says(v);
-  await v.act({ do: "crash", server: leader });
-  await v.act({ do: "cut", from: "S1", to: "S2", both: true });
-  await v.act({ do: "write", key: "x", value: "3" });
-  await v.runTo("messages", ({ messages }) => messages.length > 2);
-  await says(v);
-  const crashed = row(v, "servers", leader);
-  assert.equal(await cell(crashed, "role"), words("ui.status.crashed"));
-  for (const [one, other] of [["S1", "S2"], ["S2", "S1"]] as const) {
-    assert.equal(await cell(row(v, "servers", one), "links"), words("ui.table.cutBoth", { names: other }));
-  }
-  assert.match((await v.page.locator("pg-table .reached").textContent()) ?? "", /S1 – S2/);
-  await v.page.locator('pg-table [data-table="clients"]').filter({ hasText: "x=3" }).waitFor();
-});
-
-test("every menu of the picture opens from the tables, by keys, and gives the focus back", async ({ still }) => {
-  const v = await still();
-  await v.elect();
+  const { server: leader } = await v.elect();
   await v.runTo("messages", ({ messages }) => messages.length > 1);
   const offered = async (): Promise<readonly string[]> => v.page.getByRole("menu").locator("[role^=menuitem]").evaluateAll((all) => all.map((one) => one.textContent?.trim() ?? ""));
   const menuOf = async (open: () => Promise<void>): Promise<readonly string[]> => {
@@ -53,12 +33,8 @@ test("every menu of the picture opens from the tables, by keys, and gives the fo
     assert.deepEqual(await menuOf(async () => name.press("Enter")), inPicture[i]);
     assert.ok(await name.evaluate((button) => button === document.activeElement), "the focus is back on the row");
   }
-});
 
-test("each table is one stop of the Tab key, with arrow keys within it", async ({ still }) => {
-  const v = await still();
-  await v.elect();
-  await tables(v);
+  check("each table is one stop of the Tab key, with arrow keys within it");
   await row(v, "servers", "S1").getByRole("button").focus();
   await v.press("ArrowDown", "ArrowDown");
   assert.equal(await focused(v), "S3");
@@ -66,12 +42,24 @@ test("each table is one stop of the Tab key, with arrow keys within it", async (
   assert.equal(await focused(v), "S5");
   await v.press("Tab", "Tab");
   assert.equal(await focused(v), "S1 – S2");
-});
 
-test("when the row in focus goes, the focus stays in its table", async ({ still }) => {
-  const v = await still();
+  check("the tables say what the picture shows, server by server and message by message");
+  assert.equal(await v.page.locator("pg-ring").isVisible(), false);
+  await says(v);
+  await v.act({ do: "crash", server: leader });
+  await v.act({ do: "cut", from: "S1", to: "S2", both: true });
+  await v.act({ do: "write", key: "x", value: "3" });
   await v.runTo("messages", ({ messages }) => messages.length > 2);
-  await tables(v);
+  await says(v);
+  const crashed = row(v, "servers", leader);
+  assert.equal(await cell(crashed, "role"), words("ui.status.crashed"));
+  for (const [one, other] of [["S1", "S2"], ["S2", "S1"]] as const) {
+    assert.equal(await cell(row(v, "servers", one), "links"), words("ui.table.cutBoth", { names: other }));
+  }
+  assert.match((await v.page.locator("pg-table .reached").textContent()) ?? "", /S1 – S2/);
+  await v.page.locator('pg-table [data-table="clients"]').filter({ hasText: "x=3" }).waitFor();
+
+  check("when the row in focus goes, the focus stays in its table");
   const first = v.page.locator('pg-table [data-table="messages"] [data-row]').first();
   await first.press("Enter");
   await v.more();
@@ -79,33 +67,11 @@ test("when the row in focus goes, the focus stays in its table", async ({ still 
   await v.stream.answers();
   await v.frame();
   assert.ok(await v.page.evaluate(() => document.activeElement?.closest('[data-table="messages"]') !== null));
-});
+  await v.act({ do: "partition", groups: [["S1", "S2"]] });
+  await v.runTo("a candidate", ({ servers, messages }) => servers.some(({ role }) => role === "candidate") && messages.length > 0);
+  await noViolationsInBothThemes(v.page, "in the tables");
 
-test("the choice of the tables is remembered, and taken back", async ({ still }) => {
-  const v = await still();
-  await tables(v);
-  await v.page.reload();
-  await v.page.locator('pg-table [data-table="servers"]').waitFor();
-  await v.fromSiteMenu("ui.view.picture");
-  await v.server("S1").waitFor();
-  await v.elect(); // the picture goes on from where the cluster is
-  assert.equal(await v.page.locator("pg-table").isVisible(), false);
-});
-
-for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
-  test(`axe finds nothing in the tables (${colorScheme}, ${lang})`, async ({ still }) => {
-    const v = await still({ colorScheme }, { lang });
-    await tables(v);
-    await v.act({ do: "partition", groups: [["S1", "S2"]] });
-    await v.runTo("a candidate", ({ servers, messages }) => servers.some(({ role }) => role === "candidate") && messages.length > 0);
-    await noViolations(v.page, "in the tables");
-  });
-}
-
-test("the tables fit into a window, however wide it is", async ({ still }) => {
-  const v = await still();
-  await v.elect();
-  await tables(v);
+  check("the tables fit into a window, however wide it is");
   for (const width of [320, 640, 1024]) {
     await v.page.setViewportSize({ width, height: 640 });
     await v.frame();
@@ -117,6 +83,16 @@ test("the tables fit into a window, however wide it is", async ({ still }) => {
     const box = await name.boundingBox();
     assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width && box.height >= 24);
   }
+
+  check("the choice of the tables is remembered, and taken back");
+  await v.page.setViewportSize({ width: 1440, height: 900 });
+  await v.page.reload();
+  await v.page.locator('pg-table [data-table="servers"]').waitFor();
+  await v.fromSiteMenu("ui.view.picture");
+  await v.server("S1").waitFor();
+  await v.act({ do: "healAll" });
+  await v.elect(); // the picture goes on from where the cluster is
+  assert.equal(await v.page.locator("pg-table").isVisible(), false);
 });
 
 async function tables(v: Visit): Promise<void> {

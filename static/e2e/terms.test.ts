@@ -1,28 +1,29 @@
 import assert from "node:assert/strict";
 import { noViolationsInBothThemes } from "./support/axe";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 
-test("a term of the narration explains itself to the pointer, and stays while it is pointed at", async ({ still }) => {
-  const v = await withTerms(await still());
+test("terms explain themselves to the pointer and the keyboard", async ({ still }) => {
+  const v = await withTerms(await still({}, { panels: ["state"] }));
   await v.page.locator('pg-narration [data-term="vote"]').hover();
   const box = await explained(v, "vote");
   await box.hover();
   assert.ok(await box.isVisible());
   assert.match((await box.textContent()) ?? "", /选票/);
+  await noViolationsInBothThemes(v.page, "with a term explained");
   await v.press("Escape");
   await box.waitFor({ state: "hidden" });
   assert.equal(await v.page.locator(".explained [aria-live]").textContent(), "");
-});
 
-test("a term explains itself to who comes by keys, and goes again with them", async ({ still }) => {
-  const v = await withTerms(await still());
+  check("a term explains itself to the keyboard");
+  await v.page.mouse.move(5, 5);
   const seq = await v.seq();
   const [first, next] = [v.page.locator("pg-narration .explains").nth(0), v.page.locator("pg-narration .explains").nth(1)];
   await v.page.locator("pg-narration .explains[tabindex='0']").focus();
-  const box = await explained(v, (await first.getAttribute("data-term")) ?? "");
+  await explained(v, (await first.getAttribute("data-term")) ?? "");
   const definition = await box.locator(".word + p").innerText();
   await box.locator("[aria-live]", { hasText: definition }).waitFor();
   assert.equal(await box.locator("> :not([aria-hidden])").textContent(), definition, "only the definition is spoken");
@@ -37,21 +38,8 @@ test("a term explains itself to who comes by keys, and goes again with them", as
   await v.press("Tab");
   await v.page.locator(".explained").waitFor({ state: "hidden" });
   assert.equal(await v.seq(), seq, "no key has moved the cluster");
-});
 
-test("a term explains itself at a tap, and goes at a tap elsewhere", async ({ still }) => {
-  const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-  await withTerms(v);
-  await v.page.locator('pg-narration [data-term="vote"]').tap();
-  const box = await explained(v, "vote");
-  const at = await box.boundingBox();
-  assert.ok(at !== null && at.x >= 0 && at.x + at.width <= 390 && at.y >= 0 && at.y + at.height <= 844, JSON.stringify(at));
-  await v.page.locator("pg-narration h2").tap({ position: { x: 4, y: 8 } }); // the explanation can cover the rest of the title
-  await box.waitFor({ state: "hidden" });
-});
-
-test("the inspector's and a dialog's terms explain themselves, and Escape closes the explanation first", async ({ still }) => {
-  const v = await withTerms(await still({}, { panels: ["state"] }));
+  check("the inspector's and a dialog's terms explain themselves, and Escape closes the explanation first");
   await v.page.locator('pg-inspector [data-term="commitIndex"]').hover();
   await explained(v, "commitIndex");
   await v.page.mouse.move(5, 5);
@@ -68,21 +56,11 @@ test("the inspector's and a dialog's terms explain themselves, and Escape closes
   await v.press("?");
   await v.dialog.locator("[data-term]").first().hover();
   await v.page.locator("dialog[open] .explained").waitFor();
-});
+  await v.dialog.locator('a[href="/glossary"]').waitFor();
+  await v.page.mouse.move(5, 5);
+  await v.page.locator(".explained").waitFor({ state: "hidden" });
 
-test("axe finds nothing with a term explained, nor on the glossary's page", async ({ program, still, visit }) => {
-  const v = await withTerms(await still());
-  await v.page.locator('pg-narration [data-term="vote"]').hover();
-  await explained(v, "vote");
-  await noViolationsInBothThemes(v.page, "with a term explained");
-  const page = await visit(`${program.url}/glossary#quorum`);
-  await page.page.locator("#quorum").waitFor();
-  await noViolationsInBothThemes(page.page, "on the glossary's page");
-});
-
-test("a term that comes under a pointer at rest has not been pointed at", async ({ still }) => {
-  const v = await withTerms(await still());
-  await v.press("?");
+  check("a term that comes under a pointer at rest has not been pointed at");
   const term = v.dialog.locator("[data-term]").first();
   await term.waitFor();
   const [x, y] = await term.evaluate((one) => {
@@ -102,10 +80,8 @@ test("a term that comes under a pointer at rest has not been pointed at", async 
   await v.press("Escape");
   await v.page.locator(".explained:popover-open").waitFor({ state: "detached" });
   await v.leave();
-});
 
-test("the terms in the list of rules explain themselves, and are one stop of the Tab key", async ({ still }) => {
-  const v = await withTerms(await still());
+  check("the terms in the list of rules explain themselves, and are one stop of the Tab key");
   await v.page.locator("pg-next .more").click();
   await v.dialog.locator('[data-experiment="rule"]').click();
   const terms = v.dialog.locator(".rules .explains");
@@ -120,12 +96,15 @@ test("the terms in the list of rules explain themselves, and are one stop of the
   assert.equal(await v.dialog.locator(".rules .explains[tabindex='0']").count(), 1, "the list is another one");
 });
 
-test("the glossary's page fits into a narrow window, and is linked from the help", async ({ program, still, visit }) => {
-  const page = (await visit(`${program.url}/glossary`, { viewport: { width: 320, height: 640 } })).page;
-  assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= 320);
-  const v = await still();
-  await v.press("?");
-  await v.dialog.locator('a[href="/glossary"]').waitFor();
+test("a term explains itself at a tap, and goes at a tap elsewhere", async ({ still }) => {
+  const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await withTerms(v);
+  await v.page.locator('pg-narration [data-term="vote"]').tap();
+  const box = await explained(v, "vote");
+  const at = await box.boundingBox();
+  assert.ok(at !== null && at.x >= 0 && at.x + at.width <= 390 && at.y >= 0 && at.y + at.height <= 844, JSON.stringify(at));
+  await v.page.locator("pg-narration h2").tap({ position: { x: 4, y: 8 } }); // the explanation can cover the rest of the title
+  await box.waitFor({ state: "hidden" });
 });
 
 /** withTerms waits until the narration has terms: the glossary comes after the first picture. */

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -31,7 +32,6 @@ async function advance(v: Visit, move: number): Promise<void> {
 }
 
 for (const [width, height, lang] of [
-  [1280, 720, "en"],
   [360, 560, "en"],
   [360, 640, "zh"],
 ] as const) {
@@ -59,7 +59,8 @@ for (const [width, height, lang] of [
       .getByText(words("ui.tour.wrong", {}, lang))
       .waitFor();
     await v.page.locator('pg-tour a[href$="/lessons#new"]:focus').waitFor();
-    if (width === 1280) {
+    if (lang === "en") {
+      await v.page.setViewportSize({ width: 1280, height: 720 });
       // The timeline opens on the whole tour, and follows again once the visitor acts.
       await v.open("timeline");
       const follow = { name: words("ui.spacetime.follow") };
@@ -115,7 +116,7 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
   await main(v).getByText(words("ui.tour.button.elect")).waitFor();
 });
 
-test("skipping the tour leads straight to the running cluster, and back to the welcome", async ({ visit }) => {
+test("the tour can be skipped, left alone and interrupted by a script", async ({ visit }) => {
   const v = await visit();
   await slowDown(v);
   await v.button("ui.tour.explore").click();
@@ -125,6 +126,23 @@ test("skipping the tour leads straight to the running cluster, and back to the w
   await v.playing();
   await v.button("ui.tour.resume").click();
   await main(v).getByText(words("ui.tour.button.elect")).waitFor();
+
+  check("a tour that is left alone pauses, and goes on with the next click");
+  await advance(v, 1);
+  await v.playing();
+  await v.page.evaluate(() => {
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 65_000;
+  });
+  await v.paused();
+  await advance(v, 2);
+  await v.playing();
+
+  check("a script's action leads to free play too");
+  await v.page.request.post(`${v.page.url()}/do`, { data: { do: "freeze", server: "S1" } });
+  await v.button("ui.tour.resume").click();
+  await shows(v, 2);
+  await v.server("S1", '[data-status="up"]').waitFor();
 });
 
 test("a double tap acts once, on the tour and after it", async ({ visit }) => {
@@ -142,41 +160,12 @@ test("a double tap acts once, on the tour and after it", async ({ visit }) => {
   assert.equal(await hears(main(v)), false);
   await v.button("ui.tour.explore").tap();
   assert.equal(await hears(v.page.locator('pg-next [data-step="crash"]')), false);
-});
 
-test("on a phone, the way back to the tour moves into the card's menu after the first action", async ({ visit }) => {
-  const v = await visit(undefined, { viewport: { width: 390, height: 664 } });
-  await slowDown(v);
-  await advance(v, 1);
-  await v.button("ui.tour.explore").click();
+  check("on a phone, the way back to the tour moves into the card's menu after the first action");
   await v.button("ui.tour.resume").waitFor();
   await v.page.locator('pg-next [data-step="crash"]').click();
   await v.button("ui.tour.resume").waitFor({ state: "hidden" });
   await v.button("ui.next.more").click();
   await v.button("ui.tour.resume").click();
   await shows(v, 1);
-});
-
-test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {
-  const v = await visit();
-  await slowDown(v);
-  await advance(v, 1);
-  await v.playing();
-  await v.page.evaluate(() => {
-    const now = performance.now.bind(performance);
-    performance.now = () => now() + 65_000;
-  });
-  await v.paused();
-  await advance(v, 2);
-  await v.playing();
-});
-
-test("a script's action leads to free play too", async ({ visit }) => {
-  const v = await visit();
-  await slowDown(v);
-  await advance(v, 1);
-  await v.page.request.post(`${v.page.url()}/do`, { data: { do: "freeze", server: "S1" } });
-  await v.button("ui.tour.resume").click();
-  await shows(v, 1);
-  await v.server("S1", '[data-status="up"]').waitFor();
 });

@@ -6,6 +6,7 @@ import { Lab } from "../src/testkit/lab-traces";
 import { sampleOf } from "../src/trace/fixtures";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 
 const test = suite({ compiles: true });
@@ -92,6 +93,25 @@ test("each server's lines are in its own column, and follow the timeline both wa
   await page.waitForFunction(() => document.querySelectorAll("pg-output tbody tr").length === 2);
   await current(page, "won the second election").waitFor();
   await close(page);
+
+  check("a failed test's card opens at the cause, with that server selected");
+  const lab = new Lab().startTraced("TestElection");
+  lab.repeat(6, (i) => lab.campaign(0, i + 1, false), 400);
+  await open(page, lab.print("panic: test timed out after 1m0s", "goroutine 1 [running]:", "exit status 2"));
+  const found = page.locator("#findings .found");
+  await found.getByRole("heading", { name: words("ui.trace.failedTest") }).waitFor();
+  await found.getByText(words("mistake.voteRefused.do")).waitFor();
+  await page.locator('body[data-output="none"]').waitFor();
+  await page.locator('pg-ring [data-server="S1"][data-selected]').waitFor();
+  await noViolations(page, "with a finding");
+
+  // The page opens at the refusal. The finding leads back to the election before it, and the cause to the refusal.
+  const term = (n: number): Locator => page.locator(`pg-ring [data-server="S1"][data-term="${n}"]`);
+  await found.getByRole("button").first().click();
+  await term(0).waitFor();
+  await found.locator(".evidence").getByRole("button").click();
+  await term(1).waitFor();
+  await close(page);
 });
 
 test("a finding in the last test of a long file is opened, and no clean verdict comes first", async ({
@@ -121,26 +141,5 @@ test("a finding in the last test of a long file is opened, and no clean verdict 
   });
   assert.equal(await seen.evaluate((outcomes) => outcomes.has("clean")), false);
   await noViolations(page, "with several tests");
-  await close(page);
-});
-
-test("a failed test's card opens at the cause, with that server selected", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
-  const lab = new Lab().startTraced("TestElection");
-  lab.repeat(6, (i) => lab.campaign(0, i + 1, false), 400);
-  await open(page, lab.print("panic: test timed out after 1m0s", "goroutine 1 [running]:", "exit status 2"));
-  const found = page.locator("#findings .found");
-  await found.getByRole("heading", { name: words("ui.trace.failedTest") }).waitFor();
-  await found.getByText(words("mistake.voteRefused.do")).waitFor();
-  await page.locator('body[data-output="none"]').waitFor();
-  await page.locator('pg-ring [data-server="S1"][data-selected]').waitFor();
-  await noViolations(page, "with a finding");
-
-  // The page opens at the refusal. The finding leads back to the election before it, and the cause to the refusal.
-  const term = (n: number): Locator => page.locator(`pg-ring [data-server="S1"][data-term="${n}"]`);
-  await found.getByRole("button").first().click();
-  await term(0).waitFor();
-  await found.locator(".evidence").getByRole("button").click();
-  await term(1).waitFor();
   await close(page);
 });

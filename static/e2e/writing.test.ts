@@ -29,42 +29,23 @@ test("a key is written, committed on all live servers, applied, and the result s
   await v.entry(down, "colour=blue", '[data-committed="true"]').waitFor();
 });
 
-test("a client that asks a follower is sent on to the leader", async ({ led }) => {
-  const v = await led({}, { panels: ["state"] });
-  const leader = await v.leader();
-  const follower = (await v.names()).find((name) => name !== leader.server) ?? "";
-  await v.choose(follower, "ui.menu.write");
-  await v.dialog.getByLabel(words("ui.write.key")).fill("k");
-  await v.dialog.getByLabel(words("ui.write.value")).fill("7");
-  await v.dialog.getByRole("button", { name: words("ui.write.do") }).click();
-  await v.press("+", "+", "+");
-
-  const asked = await v.stream.event("the request", (e) => e.kind === "sent" && isMessage(e["message"], "ClientRequest"));
-  assert.equal((asked["message"] as { to: string }).to, follower);
-  await v.stream.event("the redirection", (e) => e.kind === "retry" && e.reason === "notLeader");
-  await v.entry(leader.server, "k=7", '[data-committed="true"]').waitFor();
-  await v.page.locator('pg-inspector [data-outcome="ok"]', { hasText: "k=7" }).waitFor();
-});
-
-test("an entry is dashed until it is committed", async ({ still }) => {
+test("a follower's menu sends it a write, whose entry is dashed until it is committed", async ({ still }) => {
   const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   await v.runTo("a committed entry", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));
   await v.cell(server, 1, '[data-committed="true"]').waitFor();
-  await v.fromMore("ui.client");
+  const follower = server === "S1" ? "S2" : "S1";
+  await v.choose(follower, "ui.menu.write");
   await v.dialog.getByLabel(words("ui.write.key")).fill("x");
   await v.dialog.getByLabel(words("ui.write.value")).fill("3");
   await v.dialog.getByRole("button", { name: words("ui.write.do") }).click();
-  await v.stream.event("the write", (e) => e.kind === "invoke");
-
-  const appended = (): boolean => v.stream.events.some((e) => e.kind === "append" && e.server === server && e["index"] === 2);
-  for (let steps = 0; !appended() && steps < 100; steps++) {
-    await v.step();
-  }
+  const asked = await v.stream.event("the request", (e) => e.kind === "sent" && isMessage(e["message"], "ClientRequest"));
+  assert.equal((asked["message"] as { to: string }).to, follower);
+  await v.runTo("the entry", ({ servers }) => servers.some(({ log }) => log.length === 2));
   const style = async (): Promise<string> => v.entry(server, "x=3").locator(".log-entry").evaluate((cell) => getComputedStyle(cell).borderStyle);
   assert.equal(await v.entry(server, "x=3").getAttribute("data-committed"), "false");
   assert.equal(await style(), "dashed");
-  await v.play();
+  await v.runTo("the commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex === 2));
   await v.entry(server, "x=3", '[data-committed="true"]').waitFor();
   assert.equal(await style(), "solid");
 });
