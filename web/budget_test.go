@@ -99,6 +99,7 @@ var cheapRoutes = []string{
 	"GET /results/{key}/settings",
 	"POST /results/{key}/settings",
 	"POST /results/{key}/roster",
+	"POST /results/{key}/matches",
 	"POST /results/{key}/delete",
 	"GET /results/{key}/deleted",
 	"POST /results/{key}/restore",

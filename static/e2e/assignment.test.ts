@@ -108,9 +108,13 @@ async function download(page: Page, key: string): Promise<string> {
   return readFile(await file.path(), "utf8");
 }
 
-test("a teacher corrects a roster's columns by keyboard, on a narrow screen", async (stage) => {
+test("a teacher corrects a roster's columns by keyboard on a narrow screen, and decides whose some work is", async (stage) => {
   const teacher = await createAssignment(stage, ["one-leader"]);
   await teacher.setViewportSize(phone.viewport);
+  const link = (await field(teacher, "link.students").inputValue()).replace("class.test", "127.0.0.1");
+  for (const [name, identifier] of Object.entries({ "Student Een": "260001", "Student Twee": "twee@home.example" })) {
+    await fetch(link, { method: "POST", body: new URLSearchParams({ name, identifier }) });
+  }
   await expand(teacher, "roster.none");
   const buffer = Buffer.from(
     "Naam;Email;Nummer\nStudent Een;een@example.edu;260001\nStudent Twee;twee@example.edu;260002\n",
@@ -118,16 +122,30 @@ test("a teacher corrects a roster's columns by keyboard, on a narrow screen", as
   await field(teacher, "roster.file").setInputFiles({ name: "klas.csv", mimeType: "text/csv", buffer });
   await follow(teacher, button(teacher, "roster.upload"));
 
+  const confirm = await button(teacher, "preview.confirm").boundingBox();
+  assert.ok(confirm && confirm.y + confirm.height <= phone.viewport.height, "the button is out of view");
+  await teacher.getByRole("status").getByText("2 grades are matched by name only").waitFor();
+
   const menu = teacher.getByLabel("Nummer", { exact: true });
+  const menuTop = (): Promise<number> => menu.evaluate((one) => one.getBoundingClientRect().top);
   await menu.focus();
+  const top = await menuTop();
   await teacher.keyboard.press("ArrowDown");
   await teacher.keyboard.press("ArrowDown");
-  await teacher.getByText("Student Twee (260002, twee@example.edu)").waitFor();
+  await teacher.getByRole("listitem").getByText("Student Twee (260002, twee@example.edu)").waitFor();
+  assert.ok(Math.abs((await menuTop()) - top) < 2, "the menu moved when the grades above it changed");
   assert.ok(await menu.evaluate((one) => one === document.activeElement), "the update took the focus away");
   await fitsWidth(teacher);
 
+  const owner = teacher.getByRole("combobox", { name: "Student Twee" });
+  await owner.selectOption("?");
+  await teacher.getByRole("status").getByText("1 grade will stop counting").waitFor();
   await button(teacher, "preview.confirm").press("Enter");
-  await teacher.getByRole("row", { name: /Student Twee.*260002/ }).waitFor();
+  await teacher.locator("#matches").getByText(words("ui.assignment.match.name")).waitFor();
+  await fitsWidth(teacher);
+  await owner.selectOption("260002");
+  await follow(teacher, button(teacher, "match.save"));
+  await teacher.getByRole("row", { name: "Student Twee 0% 260002" }).getByRole("link").waitFor();
 });
 
 framed("a teacher assigns lessons, a student does one in a course page, and the grade is exported", async (stage) => {
@@ -171,7 +189,7 @@ framed("a teacher assigns lessons, a student does one in a course page, and the 
   await teacher.reload();
   await fitsWidth(teacher);
   await noViolations(teacher, "in the results");
-  const rows = teacher.locator("tbody tr");
+  const rows = teacher.locator(".table tbody tr");
   assert.equal(await rows.count(), 2);
   assert.equal(await rows.filter({ hasText: "王芳" }).locator("td").first().innerText(), grade);
   await teacher.locator("#stops", { hasText: "Electing a leader" }).waitFor();

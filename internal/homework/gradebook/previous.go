@@ -18,13 +18,15 @@ type hit struct {
 	isShort bool // see IsShortNumber
 }
 
-// matchColumns uses the columns that have the stored people's identifiers, and returns them.
+// matchColumns uses the columns that have the stored people's names and identifiers, and returns those with identifiers.
 func (t *Table) matchColumns(stored []Person) (matched []int) {
 	if len(stored) == 0 {
 		return nil
 	}
+	find := hitFinder(t.meter, stored)
+	t.matchNames(stored, find)
 	enough := max(1, min(len(stored), len(t.body())))
-	scores := t.scoreColumns(stored, enough)
+	scores := t.scoreColumns(stored, find, enough)
 	for _, role := range identifierRoles {
 		best, bestScore := -1, enough-1
 		for column, score := range scores[role] {
@@ -48,7 +50,7 @@ func (t *Table) matchColumns(stored []Person) (matched []int) {
 // scoreColumns rates how well each column has each role's stored values. A value is enough if its row also has the person's name
 // or another of their identifiers, and counts as much against the column if the row is someone else's, as with lab partners.
 // Without either, half of the values are enough.
-func (t *Table) scoreColumns(stored []Person, enough int) map[Role][]int {
+func (t *Table) scoreColumns(stored []Person, find func([]string) []hit, enough int) map[Role][]int {
 	scores := map[Role][]int{}
 	for _, role := range identifierRoles {
 		scores[role] = make([]int, len(t.Roles))
@@ -57,7 +59,6 @@ func (t *Table) scoreColumns(stored []Person, enough int) map[Role][]int {
 	for _, p := range stored {
 		names[p.Name] = p.Name != ""
 	}
-	find := hitFinder(t.meter, stored)
 	counted := map[hit]bool{}
 	for _, row := range t.body() {
 		hits, name := find(row.Cells), t.Roles.name(row)

@@ -12,7 +12,8 @@ import (
 	"raftplayground/internal/text/usertext"
 )
 
-// This file lets a program choose a column in a second request, without the file. No page uses it.
+// This file lets a program choose a column in a second request, without the file. That is deprecated, and remains only so that
+// such programs keep working. Pages use the preview, and new programs send their choice with the file.
 
 // Candidate is a column whose values could be what students enter.
 type Candidate struct {
@@ -27,6 +28,8 @@ type Candidate struct {
 func (c Candidate) Value() string { return cmp.Or(c.Heading, strconv.Itoa(c.Column+1)) }
 
 // Question has the candidates of a program's upload, and the file's rows without the columns that no answer needs.
+//
+// Deprecated: Pass the chosen columns to ReadRoster.
 type Question struct {
 	Candidates []Candidate       `json:"candidates"`
 	Rows       []spreadsheet.Row `json:"rows,omitempty"`
@@ -89,6 +92,8 @@ func (t *Table) rowsWith(keep []int, skipped []SkippedRow) []spreadsheet.Row {
 }
 
 // Answer reads the question's rows again with the chosen candidates, and rejects the others. It fails like Open.
+//
+// Deprecated: Pass the chosen columns to ReadRoster, or use Table.Choose.
 func (s Sheet) Answer(ctx context.Context, entered Entered, chosen ...string) (Sheet, error) {
 	if s.Question == nil || len(s.Question.Rows) == 0 {
 		return Sheet{}, &RosterError{Fault: FaultNoFile}

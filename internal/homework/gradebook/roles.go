@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"raftplayground/internal/text/spreadsheet"
 )
@@ -112,7 +111,7 @@ func (r Roles) name(row spreadsheet.Row) string {
 	}
 	family := r.cell(row, familyName)
 	unspaced := family + strings.Join(parts, "")
-	if !strings.ContainsFunc(unspaced, func(r rune) bool { return !unicode.In(r, unicode.Han, unicode.Hangul) }) {
+	if isWrittenUnspaced(unspaced) {
 		return CleanName(unspaced)
 	}
 	return CleanName(strings.Join(parts, " ") + " " + family)

@@ -66,9 +66,14 @@ func (e Entered) Finds(people []Person) bool {
 type Sheet struct {
 	People  []Person     `json:"people"`
 	Skipped []SkippedRow `json:"skipped,omitempty"`
-	// Question has the columns that a program may still choose from, and Rejected those that it has declined: see patternOf.
+	// Question has the columns that a program may still choose from.
+	//
+	// Deprecated: It serves only Answer.
 	Question *Question `json:"question,omitempty"`
-	Rejected []string  `json:"rejected,omitempty"`
+	// Rejected has the columns that a program has declined: see patternOf.
+	//
+	// Deprecated: Only Answer adds to it.
+	Rejected []string `json:"rejected,omitempty"`
 }
 
 // Table is one sheet of a file, with the choices that decide how it is read. Its methods charge the budget that it was opened with.
@@ -290,9 +295,9 @@ func (t *Table) Choose(roles Roles, entered Entered) (repeated Role) {
 	clear(t.Roles)
 	for column, role := range roles[:min(len(roles), len(t.Roles))] {
 		switch {
-		case role == Name && known[column] == familyName:
-			role = familyName
-		case role != Name && role != Unused && slices.Contains(t.Roles, role):
+		case role == Name:
+			role = nameRole(known[column])
+		case role != Unused && slices.Contains(t.Roles, role):
 			repeated = role
 		}
 		t.Roles[column] = role

@@ -308,6 +308,41 @@ func TestAPreviewSuggestsColumnsInAnyLanguage(t *testing.T) {
 	}
 }
 
+func TestTheColumnsOfNamesAreFoundByTheirValues(t *testing.T) {
+	const spanish = "Matrícula,Nombre,Apellido Paterno,Apellido Materno\n260001,Ana,Ruiz,Gil\n260002,José Luis,Soto,\n260003,Eva,Paz,Ruiz\n"
+	for name, test := range map[string]struct{ stored, file, want string }{
+		"three parts":         {"260001 Ana Ruiz Gil,260002 José Luis Soto", spanish, "Ana Ruiz Gil,José Luis Soto,Eva Paz Ruiz"},
+		"two of three parts":  {"260001 Ana Ruiz,260002 José Luis Soto", spanish, "Ana Ruiz,José Luis Soto,Eva Paz"},
+		"no known heading":    {"260001 สมชาย ใจดี,260002 มาลี สุขใจ", "รหัส,คำนำหน้า,ชื่อ,สกุล\n260001,นาย,สมชาย,ใจดี\n260002,นางสาว,มาลี,สุขใจ\n", "สมชาย ใจดี,มาลี สุขใจ"},
+		"Chinese parts":       {"260001 王芳,260002 李小明", "学号,院系,家族,本名\n260001,物理,王,芳\n260002,数学,李,小明\n", "王芳,李小明"},
+		"renumbered":          {"1 Jan Nowak,2 Ewa Wilk,3 Ola Lis", "ID,miasto,imie,nazwisko\n1,Łódź,Ewa,Wilk\n2,Opole,Ola,Lis\n", "Ewa Wilk,Ola Lis"},
+		"partners first":      {"260001 Ann Lee,260002 Bo Li", "ID,Partner,Wer\n260001,Bo Li,Ann Lee\n260002,Ann Lee,Bo Li\n", "Ann Lee,Bo Li"},
+		"a fuller known name": {"260001 Ann,260002 Bo", "ID,First name,Last name\n260001,Ann,Lee\n260002,Bo,Li\n", "Ann Lee,Bo Li"},
+		"another class":       {"270001 Ann,270002 Bo", "ID,First name,Last name\n260001,Ann,Lee\n260002,Bo,Li\n", "Ann Lee,Bo Li"},
+	} {
+		var stored Sheet
+		for _, person := range strings.Split(test.stored, ",") {
+			id, name, _ := strings.Cut(person, " ")
+			stored.People = append(stored.People, Person{Name: name, ID: id})
+		}
+		posted, postErr := ReadRoster(t.Context(), []byte(test.file), either, stored)
+		table, err := OpenBest(t.Context(), []byte(test.file), either, stored)
+		if err != nil || postErr != nil {
+			t.Fatalf("%s: %v, %v", name, err, postErr)
+		}
+		previewed, _ := table.Read()
+		for _, sheet := range []Sheet{posted, previewed} {
+			var names []string
+			for _, p := range sheet.People {
+				names = append(names, p.Name)
+			}
+			if got := strings.Join(names, ","); got != test.want {
+				t.Errorf("%s: got %s, want %s", name, got, test.want)
+			}
+		}
+	}
+}
+
 func TestSameName(t *testing.T) {
 	for _, pair := range [][2]string{
 		{"Ann Lee", "LEE, ann"}, {"Zoë Müller", "Zoe Muller"}, {"Zoë Müller", "Zoe Mueller"}, {"Ann Lee", "Ann Marie Lee"}, {"Ann M. Lee", "Ann Marie Lee"},

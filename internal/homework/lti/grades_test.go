@@ -12,10 +12,32 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/testkit/lms"
 )
+
+// The platform says whose the work is, so a roster that a program has uploaded can't make it undecided or anyone else's.
+func TestARosterChangesNoGradeThatIsSent(t *testing.T) {
+	s := newServer(t)
+	activity := s.add(week1())
+	ann := s.open(activity, "ann", lms.Learner)
+	s.open(activity, "bob", lms.Learner)
+	grade := s.solve(ann, 0)
+	a := s.assignment(ann)
+	namesake := gradebook.Sheet{People: []gradebook.Person{{Name: a.Students[0].Name, ID: "20269001"}}}
+	change := assignment.CompareRosters(assignment.ClassList{}, namesake, a.Students)
+	s.must(s.assignments.SetRoster(t.Context(), a.ID, change.List()))
+	s.after(0)
+	s.wantGrades("ann", grade)
+	s.wantGrades("bob")
+	results, err := s.assignments.Results(t.Context(), a, s.lessons.quizzes.All(), "en")
+	s.must(err)
+	if !change.Matches[0].IsUndecided() || results.Grades()[0].Unknown {
+		t.Errorf("the match %+v gives %+v", change.Matches[0], results.Grades())
+	}
+}
 
 func TestGradesFollowTheWorkAndTheSettings(t *testing.T) {
 	s := newServer(t)

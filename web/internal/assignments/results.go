@@ -56,6 +56,9 @@ func (h *Handlers) renderResults(w http.ResponseWriter, r *http.Request, a *assi
 		return err
 	}
 	d.Downloads, d.Error = downloads(d.Printer, d.Results), invalid
+	if !a.Platform && len(d.Roster) > 0 {
+		d.MatchPanel = matchPanel(newMatchForm(d))
+	}
 	if a.Platform && h.PlatformPanel != nil {
 		if d.PlatformPanel, err = h.PlatformPanel(r, a, d.Results, d.Path); err != nil {
 			return err

@@ -21,6 +21,7 @@ func (h *Handlers) Mount(r, grades httpx.Router, sameSite middleware.Func) {
 		r.Post(prefix+"/settings", h.ByKey(h.ChangeSettings))
 		r.Post(prefix+"/grading", h.ByKey(h.ChangeGrading))
 		r.Post(prefix+"/roster", h.ByKey(h.UploadRoster))
+		r.Post(prefix+"/matches", h.ByKey(h.Decide))
 		r.Get(prefix+"/class", h.ByOwnerKey(h.NewClassForm))
 		r.Post(prefix+"/class", h.ByOwnerKey(h.StartClass))
 		r.Post(prefix+"/delete", h.Delete)

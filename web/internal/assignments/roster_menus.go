@@ -1,0 +1,197 @@
+package assignments
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/web/i18n"
+	"raftplayground/web/internal/httpx"
+	"raftplayground/web/ui"
+)
+
+// notChosen is the value of a menu that waits for the teacher. The empty value means nobody, and any other is a row's identifier.
+const notChosen = "?"
+
+var clueTexts = map[assignment.Clue]string{
+	assignment.OnlyName:               "ui.assignment.match.name",
+	assignment.OnlyIdentifier:         "ui.assignment.match.identifier",
+	assignment.NameAndIdentifierApart: "ui.assignment.match.apart",
+	assignment.Namesakes:              "ui.assignment.match.namesakes",
+}
+
+// workMenu lets the teacher choose for whom one student's work counts, in a roster's preview or on the results page.
+type workMenu struct {
+	change *assignment.RosterChange
+	match  *assignment.Match // in change
+	// proposal is the match without a guess or the teacher's choice, so that no menu moves while they choose.
+	proposal assignment.Match
+	// field includes the preselected value, so that a choice lapses when that changes.
+	field string
+	grade string
+	notes []string
+}
+
+// newMenus returns a menu for each match, and preselects the guesses.
+func newMenus(change *assignment.RosterChange) (menus []*workMenu) {
+	for i, proposal := range change.Matches {
+		m := &workMenu{change: change, match: &change.Matches[i], proposal: proposal}
+		if proposal.Guess != assignment.NoRow {
+			change.Choose(m.match, proposal.Guess)
+		}
+		m.field = fmt.Sprintf("work %s %s", proposal.Student.Learner, m.value())
+		menus = append(menus, m)
+	}
+	return menus
+}
+
+func (m *workMenu) value() string {
+	if m.match.NeedsChoice() {
+		return notChosen
+	}
+	return m.valueOf(m.match.Row)
+}
+
+// valueOf names a row in the form. Its position would depend on the chosen columns.
+func (m *workMenu) valueOf(row int) string {
+	if row == assignment.NoRow {
+		return ""
+	}
+	return m.change.People[row].Identifiers()[0]
+}
+
+// apply takes the teacher's choice from a form.
+func (m *workMenu) apply(form url.Values) {
+	chosen := form.Get(m.field)
+	if !form.Has(m.field) || chosen == m.value() {
+		return
+	}
+	*m.match = m.proposal
+	for _, row := range append([]int{assignment.NoRow}, m.match.Options...) {
+		if chosen == m.valueOf(row) {
+			m.change.Choose(m.match, row)
+		}
+	}
+}
+
+// describe fills in the work's grade, and what says why it has a menu. reason is a text's key, or empty.
+func (m *workMenu) describe(p *i18n.Printer, e *assignment.Entry, reason string) {
+	m.grade = strconv.Itoa(e.Score.Grade()) + "%"
+	if e.Doubt != assignment.Known {
+		m.grade = p.T("ui.assignment.grade.unknown")
+	}
+	if m.proposal.NeedsChoice() {
+		reason = clueTexts[m.proposal.Clue]
+	}
+	if reason != "" {
+		m.notes = append(m.notes, p.T(reason))
+	}
+	last, row := m.proposal.Last, m.proposal.Row
+	keepsName := row != assignment.NoRow && m.change.People[row].Name == last.Name
+	hadOtherName := last.Name != "" && last.Name != e.Name && !keepsName
+	if hadOtherName || m.proposal.IsUndecided() && len(last.Identifiers()) > 1 {
+		m.notes = append(m.notes, p.T("ui.assignment.match.was", i18n.A("person", describe(p, last))))
+	}
+}
+
+// mayBeMoved reports whether the teacher could want another choice for work that doesn't need one.
+func (m *workMenu) mayBeMoved(now place) bool {
+	match := m.proposal
+	if match.Row == assignment.NoRow || len(match.Options) > 1 {
+		return len(match.Options) > 0
+	}
+	isUnderOtherIdentifier := !m.change.People[match.Row].Has(match.Student.Identifier)
+	return match.IsDecided() || isUnderOtherIdentifier || len(now.row.StartedAs) > 0
+}
+
+// place is an entry and its row in the results.
+type place struct {
+	row   *assignment.Row
+	entry *assignment.Entry
+}
+
+// counts reports whether the entry's grade is in the Moodle and Canvas files.
+func (p place) counts() bool { return !p.row.Unlisted && p.row.Best.Learner == p.entry.Learner }
+
+func placesIn(rows []assignment.Row) map[learner.ID]place {
+	places := map[learner.ID]place{}
+	for i, row := range rows {
+		for j, e := range row.Entries {
+			places[e.Learner] = place{&rows[i], &row.Entries[j]}
+		}
+	}
+	return places
+}
+
+// versionOf returns a short string that differs if what a page shows does.
+func versionOf(shown any) string {
+	text, _ := json.Marshal(shown) // it is plain data
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:12])
+}
+
+// matchForm has the menus of the results page.
+type matchForm struct {
+	printer         *i18n.Printer
+	action          string
+	version         string // of the roster, because the menus name rows by identifiers that an upload can give to others
+	problem         string
+	waiting, others []*workMenu
+}
+
+func newMatchForm(d ui.ResultsData) matchForm {
+	change := d.Review(d.Assignment)
+	form := matchForm{printer: d.Printer, action: d.Path + "/matches", version: versionOf(change.People)}
+	if d.Framed {
+		form.action += "?lang=" + d.Printer.Lang()
+	}
+	if d.Error.Field == "matches" {
+		form.problem = d.Error.Text
+	}
+	places := placesIn(d.Rows)
+	for _, m := range newMenus(change) {
+		switch now, hasEntry := places[m.match.Student.Learner]; {
+		case !hasEntry:
+		case m.proposal.NeedsChoice():
+			m.describe(d.Printer, now.entry, "")
+			form.waiting = append(form.waiting, m)
+		case m.mayBeMoved(now):
+			m.describe(d.Printer, now.entry, "")
+			form.others = append(form.others, m)
+		}
+	}
+	return form
+}
+
+var errRosterChanged = errors.New("the roster has changed")
+
+// Decide saves the teacher's choices on the results page.
+func (h *Handlers) Decide(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	r.Body = http.MaxBytesReader(w, r.Body, maxRosterUpload) // every student may have a menu
+	if err := r.ParseForm(); err != nil {
+		return fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)
+	}
+	err := h.store.Decide(r.Context(), a, func(change *assignment.RosterChange) error {
+		if r.PostForm.Get("seen") != versionOf(change.People) {
+			return errRosterChanged
+		}
+		for _, m := range newMenus(change) {
+			m.apply(r.PostForm)
+		}
+		return nil
+	})
+	if errors.Is(err, errRosterChanged) {
+		return h.renderResults(w, r, a, ui.FormError{Field: "matches", Text: httpx.Printer(r).T("ui.assignment.match.outdated")})
+	}
+	if err != nil {
+		return err
+	}
+	return h.redirect(w, r, resultsPath(r)+"#students")
+}
