@@ -1,8 +1,8 @@
 // The playground as a class reaches it: by a name or address that is not localhost, over plain HTTP. Browsers then send no
 // Sec-Fetch-Site, and the server tells its own forms from those of other sites by the Origin alone.
+// senders.test.ts lists the forms and requests that have to be tried in this way.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
 import type { IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -19,57 +19,6 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-/**
- * Where pages send something to the server, with a form or by fetch: how many such places a file has. The tests below go
- * through all of them. Who adds one adds it to a test here too, then to this list.
- */
-const SENDING: Readonly<Record<string, number>> = {
-  // The forms of assignments are tested under a host name in assignment.test.ts.
-  "web/ui/assignment.templ": 1, // the settings
-  "web/ui/assignment_student.templ": 5, // joining; continuing with a code; starting a lesson; adding work that was found, or by its code
-  "web/ui/assignment_results.templ": 3, // deleting; the roster; a changed lesson (in the Go tests only)
-  "web/ui/assignment_entry.templ": 5, // an extension; merging; opening a run; a new link; renaming
-  "static/src/assignment.ts": 1, // what the settings add up to (in grading.test.ts)
-  "static/src/views/roster-preview.ts": 1, // what a roster would change (in assignment.test.ts)
-  "web/ui/class.templ": 4, // a class's code; a cluster that the class is to come to; a second class, for which it comes there or ends
-  "web/ui/error.templ": 2, // a link to a run that ended differently, opened anyhow; retrying a form (without TLS in the Go tests only)
-  "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
-  "web/ui/progress.templ": 4, // a personal code; continuing a lesson; its certificate; deleting the record
-  "static/src/page/in-place.ts": 1, // a link to a lesson
-  "static/src/lesson/saved.ts": 1, // saving progress
-  "static/src/lesson/saved-practice.ts": 1, // saving practice
-  "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)
-  "static/src/practice/api.ts": 1, // fetching and marking an exercise
-  "static/src/ranges/api.ts": 1, // replaying a run of many ranges
-  "web/ui/open.templ": 1, // a link to a moment
-  "web/ui/header.templ": 1, // a student leaves a lesson for a new cluster (in class-ways.test.ts)
-  "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
-  "web/ui/teaching_export.templ": 1, // a SCORM package, which needs the engine (in the Go tests only)
-  "web/ui/systems.templ": 1, // a new cluster with another algorithm, or with the settings of a known system
-  "static/src/browser/post.ts": 1, // starting a class or a new cluster, and restoring a run
-  "static/src/embed/host.ts": 1, // what a page around an embed asks of it
-  "static/src/views/lesson/certificate.ts": 1, // the certificate of what was reached
-  "static/src/class/forget.ts": 1, // forgetting a class
-  "static/src/views/class/bar.ts": 1, // Try it yourself
-  "static/src/views/lesson/navigation.ts": 1, // another step or another lesson: alone, for a class, or as its student
-  "static/src/views/share/share-dialog.ts": 1, // a short link
-  "static/src/views/share/shared-story.ts": 1, // the switches that change a story
-  "static/src/wire/story.ts": 1, // a story's link
-  "static/src/run/backup.ts": 1, // restoring a run (under a host name in restore.test.ts)
-};
-
-test("the tests of this file know every form and every request that sends something", async () => {
-  const found: Record<string, number> = {};
-  for (const folder of ["web/ui", "static/src"]) {
-    for (const name of readdirSync(`../${folder}`, { recursive: true, encoding: "utf8" })) {
-      if (!/\.(templ|ts|js)$/.test(name) || name.endsWith(".test.ts")) continue;
-      const sent = readFileSync(`../${folder}/${name}`, "utf8").match(/\bmethod\s*[=:]\s*["'](post|get)["']|sendBeacon\(|new XMLHttpRequest/gi) ?? [];
-      if (sent.length > 0) found[`${folder}/${name}`] = sent.length;
-    }
-  }
-  assert.deepEqual(found, SENDING, "go through the new form in a test of static/e2e/hostname.test.ts, then list it there in SENDING");
-});
-
 /** Presses a form's button, after opening the site menu if the form is in there. */
 async function submit(page: Page, selector: string): Promise<void> {
   const button = page.locator(selector).first();
@@ -77,7 +26,7 @@ async function submit(page: Page, selector: string): Promise<void> {
   await button.click();
 }
 
-test("a new cluster", async (stage) => {
+test("a new cluster, many ranges, a search, an exercise with its personal code, and what a page asks of an embed", async (stage) => {
   const v = await named(stage, "/");
   const first = v.page.url();
   await v.newCluster();
@@ -90,24 +39,46 @@ test("a new cluster", async (stage) => {
     await v.page.waitForURL((url) => url.pathname.startsWith("/s/") && url.href !== before);
     await v.connection("open");
   }
-});
 
-test("a run of many ranges is replayed", async (stage) => {
-  const { page } = await named(stage, "/ranges");
+  const { page } = v;
+  await page.goto(address(stage.program, "/ranges"));
   await page.locator("table.ranges").waitFor();
+
+  await page.goto(address(stage.program, "/search"));
+  await page.getByRole("searchbox").fill("quorum");
+  await v.press("Enter");
+  await page.locator(".found a").first().waitFor();
+
+  await page.goto(address(stage.program, "/practice/who-can-win?level=1&seed=1"));
+  await page.locator('td[data-server=S1][data-index="1"]').click();
+  const saved = page.waitForResponse((response) => response.url().endsWith("/api/progress/practice"));
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await marked(page);
+  assert.equal((await saved).status(), 200);
+
+  await page.goto(address(stage.program, "/example"));
+  const frame = v.page.frameLocator("iframe");
+  await frame.locator("a.begin").click();
+  await frame.locator('pg-ring [data-role="leader"]').waitFor();
+  await v.page.locator("#crash").click();
+  await frame.locator('pg-ring [data-status="crashed"]').waitFor();
 });
 
-test("a story is edited and gets a new link", async (stage) => {
-  const { page } = await named(stage, "/story?story=intro-terms");
-  await page.getByRole("button", { name: "Edit" }).click();
+test("from the teachers' page: a figure is embedded, edited and shown, and a class is begun and forgotten", async (stage) => {
+  const { page } = await named(stage, "/teaching");
+  const choose = async (choice: string): Promise<void> => {
+    await page.locator('[data-story="intro-terms"]').getByRole("button", { name: words(choice) }).last().click();
+  };
+  await choose("ui.embed");
+  await page.locator("pg-share [name=snippet]").waitFor();
+  await page.goto(address(stage.program, "/teaching"));
+  await choose("ui.storyPage.edit");
   await page.locator("pg-share [name=title]").fill("Mine");
   await page.locator('pg-share option[value="rule readConfirmed"]').waitFor({ state: "detached" });
   await page.locator("pg-share [data-copy=story]:enabled").waitFor();
   assert.ok((await page.inputValue("pg-share [name=story]")).startsWith(address(stage.program, "/story?story=1.")));
-});
 
-test("a class from the teachers' page", async (stage) => {
-  const { page } = await named(stage, "/teaching");
+  await page.goto(address(stage.program, "/teaching"));
   await page.locator(".start-class select").selectOption("election");
   await submit(page, ".start-class button");
   await page.locator(".joining").waitFor();
@@ -116,22 +87,13 @@ test("a class from the teachers' page", async (stage) => {
   await page.locator('.room[data-role="teacher"]').waitFor();
   await page.locator("pg-player[data-spot]").waitFor();
   await page.goto(address(stage.program, "/teaching"));
+  await choose("ui.share.story.present");
+  await page.locator(".class-story iframe").waitFor();
+  await page.goto(address(stage.program, "/teaching"));
   await page.getByRole("link", { name: words("ui.class.forget") }).click();
   await page.locator("#forget .forget").click();
   await page.getByText(words("ui.teaching.forget.done")).waitFor();
   assert.deepEqual(await page.context().cookies(), []);
-});
-
-test("a lesson: begun, at a step, and on to the next step", async (stage) => {
-  const v = await named(stage, "/lessons/one-leader#text");
-  const { page } = v;
-  await page.locator('form[action="/lessons/one-leader"] button').first().click();
-  await begun(v, "/s/", 1);
-  await page.goto(address(stage.program, "/lessons/one-leader#text"));
-  await page.locator('#crash form[action="/lessons/one-leader"] button').click();
-  await begun(v, "/s/", 3);
-  await new Learner(page).openStep(3);
-  await begun(v, "/s/", 4);
 });
 
 test("a personal code: entered, used for a certificate and to continue, and deleted", async (stage) => {
@@ -153,15 +115,6 @@ test("a personal code: entered, used for a certificate and to continue, and dele
   await page.getByText(words("ui.lessons.progress.delete"), { exact: true }).click();
   await page.locator(".delete button").click();
   await page.getByText(words("ui.lessons.progress.deleted")).waitFor();
-});
-
-test("an exercise: marked, and saved with a personal code", async (stage) => {
-  const { page } = await named(stage, "/practice/who-can-win?level=1&seed=1");
-  await page.locator('td[data-server=S1][data-index="1"]').click();
-  const saved = page.waitForResponse((response) => response.url().endsWith("/api/progress/practice"));
-  await page.getByRole("button", { name: "Check", exact: true }).click();
-  await marked(page);
-  assert.equal((await saved).status(), 200);
 });
 
 test("a class: begun, joined by its code, tried, and on to the next step of the lesson, for all and for one", async (stage) => {
@@ -225,11 +178,13 @@ test("a class comes along to whatever its teacher begins, or ends for a second o
   await teacher.connection("open");
 });
 
-test("a certificate", async (stage) => {
-  const { program } = stage;
-  const made = await fetch(`${program.url}/api/sessions`, { method: "POST", body: JSON.stringify({ lesson: "one-leader", step: "survive" }) });
-  const session = new Session(new URL(((await made.json()) as { url: string }).url, program.url).href);
-  const { page } = await named(stage, new URL(session.url).pathname);
+test("a lesson: begun at a step, on to its last step, and its certificate", async (stage) => {
+  const v = await named(stage, "/lessons/one-leader#text");
+  const { page } = v;
+  await page.locator('#crash form[action="/lessons/one-leader"] button').click();
+  await begun(v, "/s/", 3);
+  await new Learner(page).openStep(5);
+  await begun(v, "/s/", 6);
   await new Learner(page).playUntil("summary");
   await new Learner(page).openCertificate();
   const offered = page.locator("pg-player .certificate");
@@ -330,15 +285,6 @@ test("a moment that is too long for an address, to embed", async (stage) => {
     texts.push(await v.page.locator("pg-share [name=snippet]").inputValue());
   }
   assert.match(texts.join("\n"), /\/embed\?scenario=[a-z2-7]{16}/, "it is kept under a short name");
-});
-
-test("an embed, and what the page around it asks of it", async (stage) => {
-  const v = await named(stage, "/example");
-  const frame = v.page.frameLocator("iframe");
-  await frame.locator("a.begin").click();
-  await frame.locator('pg-ring [data-role="leader"]').waitFor();
-  await v.page.locator("#crash").click();
-  await frame.locator('pg-ring [data-status="crashed"]').waitFor();
 });
 
 test("other sites are told nothing, and make no cluster in a visitor's name", async (stage) => {
