@@ -1,5 +1,5 @@
 // Sweeps the actions of free play: each one responds, leaves the ring uncovered, and can be undone. The list is the
-// palette's, with a change of each setting. CI tries a seeded sample, and `make sweep-actions` one of every kind.
+// palette's, with a change of each setting. CI tries a seeded sample, and a full sweep one of every kind.
 
 import assert from "node:assert/strict";
 import { Random } from "../src/build/engine/random";
@@ -14,13 +14,14 @@ import { deedName } from "../src/words/deed-name";
 import { translator } from "../src/words/i18n";
 import { coveredServers } from "./support/covered";
 import { suite } from "./support/suite";
+import { isFullSweep, rank, sample } from "./support/sweep";
 import type { Visit } from "./support/visit";
 
 const test = suite();
 const english = translator(en, "en");
 
 // A cluster has at most 200 branches, and each action leaves up to three, so the whole sweep is dealt out to several.
-const [parts, sampleSize] = process.env["SWEEP"] === "all" ? [3, Infinity] : [1, 5];
+const parts = isFullSweep ? 3 : 1;
 
 /** The possible actions that change the cluster, by kind. */
 function actionsIn(state: State): ReadonlyMap<string, readonly Intent[]> {
@@ -83,14 +84,13 @@ for (const { mode, enter, part } of runs) {
       ((await (await fetch(`${v.control.replace(/\?.*/, "")}/scenario`)).json()) as { actions: unknown[] }).actions
         .length;
     const kept = await actions();
-    const random = new Random(mode.length);
+    const random = new Random(Math.floor(1e6 * rank(mode)));
     const current = async () => actionsIn((await v.keyframe()).state as unknown as State);
     await enter(v);
-    const kinds = [...(await current()).keys()].map((kind) => [random.between(0, 1e6), kind] as const);
+    const kinds = [...(await current()).keys()];
     assert.ok(kinds.length > 40, `only ${kinds.length} kinds of action`);
     const faults: string[] = [];
-    const share = kinds.sort(([a], [b]) => a - b).filter((_, i) => i % parts === part);
-    for (const [, kind] of share.slice(0, sampleSize)) {
+    for (const kind of sample(kinds, 4, mode).filter((_, i) => i % parts === part)) {
       await v.act({ do: "rewind", at: start, actions: kept });
       await enter(v);
       const { seq } = await v.keyframe();

@@ -1,9 +1,8 @@
-// Plays every built-in lesson to its end, and checks each card on the way. Each lesson is played once, and the
-// lessons take turns on the screens below. A sample of the cards, which SEED chooses, also has its picture and its
-// text checked. A sample of the tasks is also solved unaided. COURSE=all does both for everything on every screen.
+// Plays built-in lessons to their ends, and checks each card on the way: a few of each section in CI, and all in a full sweep.
+// The seed chooses each lesson's screen, the cards whose picture and text are also checked, and the lessons whose tasks are
+// also solved unaided. COURSE=all does everything for every lesson on every screen.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import type { BrowserContextOptions } from "playwright-core";
 import { pictureProblems } from "./support/card-picture";
@@ -12,27 +11,29 @@ import { Learner } from "./support/learner";
 import { screens as sizes } from "./support/legible";
 import { decksOf, feedbackProblems, solveUnaided } from "./support/lesson-feedback";
 import { suite } from "./support/suite";
-
-/** The lessons that run on a live cluster. A lesson about a trace needs a learner who can read one: see lessons.test.ts. */
-function liveLessons(): readonly string[] {
-  return ["course", "challenges", "outages", "rules"].flatMap((section) =>
-    readdirSync(`../lesson/${section}`, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .filter(({ name }) => !/^trace:/m.test(readFileSync(`../lesson/${section}/${name}/lesson.yaml`, "utf8")))
-      .map(({ name }) => name.replace(/^\d+-/, "")),
-  );
-}
+import { rank, sample, seed } from "./support/sweep";
 
 const { phone, desktop } = sizes;
 const isFullRun = process.env["COURSE"] === "all";
 
+/** How many lessons of each section CI plays. */
+const sections = { course: 6, challenges: 2, outages: 2, rules: 2 };
+
+/** The lessons that run on a live cluster. A lesson about a trace needs a learner who can read one: see lessons.test.ts. */
+function lessonsIn(section: string): readonly string[] {
+  return readdirSync(`../lesson/${section}`, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .filter(({ name }) => !/^trace:/m.test(readFileSync(`../lesson/${section}/${name}/lesson.yaml`, "utf8")))
+    .map(({ name }) => name.replace(/^\d+-/, ""));
+}
+
+const lessons = Object.entries(sections).flatMap(([section, size]) =>
+  isFullRun ? lessonsIn(section) : sample(lessonsIn(section), size),
+);
+
 /** Picks about one card in 16. */
 function isSampled(lesson: string, id: string): boolean {
-  const spot = id.split(" ").slice(0, 3).join(" ");
-  return createHash("sha256")
-    .update(`${process.env["SEED"] ?? 1} ${lesson} ${spot}`)
-    .digest("hex")
-    .startsWith("0");
+  return rank(`${lesson} ${id.split(" ").slice(0, 3).join(" ")}`) < 1 / 16;
 }
 
 const screens: readonly (readonly [string, Lang, BrowserContextOptions])[] = [
@@ -44,8 +45,9 @@ const screens: readonly (readonly [string, Lang, BrowserContextOptions])[] = [
 
 const test = suite();
 
-for (const [i, lesson] of liveLessons().entries()) {
-  const chosen = screens.filter((_, turn) => isFullRun || turn === i % screens.length);
+for (const [i, lesson] of lessons.entries()) {
+  const isChallenge = lessonsIn("challenges").includes(lesson);
+  const chosen = screens.filter((_, turn) => isFullRun || turn === (i + seed) % screens.length);
   for (const [screen, lang, options] of chosen) {
     test(`the lesson ${lesson} can be played to its end ${screen} (${lang})`, async ({ program, visit }) => {
       const { page } = await visit(`${program.url}/lessons/${lesson}?lang=${lang}`, options);
@@ -63,10 +65,10 @@ for (const [i, lesson] of liveLessons().entries()) {
         problems.push(...found.map((problem) => `${id.slice(0, 60)}: ${problem}`));
       });
       assert.deepEqual(problems, []);
-      assert.equal(end.tone, isChallenge(lesson) ? "" : "done", "a solution completes a lesson, but not a challenge");
+      assert.equal(end.tone, isChallenge ? "" : "done", "a solution completes a lesson, but not a challenge");
     });
 
-    if (!isFullRun && !isSampled(lesson, "tasks")) continue;
+    if (!isFullRun && i % 5 !== seed % 5) continue;
     test(`the lesson ${lesson} answers every move of its tasks ${screen} (${lang})`, async ({ program, visit }) => {
       for (const [step, deck] of Object.entries(await decksOf(program.url, lesson))) {
         if (deck.solution === undefined) continue;
@@ -76,8 +78,4 @@ for (const [i, lesson] of liveLessons().entries()) {
       }
     });
   }
-}
-
-function isChallenge(lesson: string): boolean {
-  return readdirSync("../lesson/challenges").some((folder) => folder.replace(/^\d+-/, "") === lesson);
 }

@@ -65,25 +65,21 @@ test("the fallback appears if the server is gone when the reader clicks Start", 
   );
 });
 
-for (const attributes of ['seed="7"', 'lesson="election"']) {
-  test(`the element keeps its height when it starts (${attributes})`, async () => {
-    await opened(
-      attributes,
-      () => false,
-      async (page) => {
-        const height = (): Promise<number> => page.locator("raft-playground").evaluate((one) => one.clientHeight);
-        await page.frameLocator("iframe").locator("a.begin").waitFor();
-        const still = await height();
-        await page.evaluate(`window.resized = new Promise((done) =>
-          addEventListener("message", ({ data }) => data.type === "raft.resize" && setTimeout(done))); 0`);
-        await page.frameLocator("iframe").locator("a.begin").click();
-        await page.evaluate("resized");
-        assert.equal(await height(), still);
-        assert.equal(await page.locator("#fallback").isVisible(), false);
-      },
-    );
-  });
-}
+test("the element keeps its height when a cluster or a lesson starts", async () => {
+  const keepsHeight = async (page: Page): Promise<void> => {
+    const height = (): Promise<number> => page.locator("raft-playground").evaluate((one) => one.clientHeight);
+    const start = page.frameLocator("iframe").locator("a.begin");
+    await start.waitFor();
+    const still = await height();
+    await page.evaluate(`window.resized = new Promise((done) =>
+      addEventListener("message", ({ data }) => data.type === "raft.resize" && setTimeout(done))); 0`);
+    await start.click();
+    await page.evaluate("resized");
+    assert.equal(await height(), still, page.frames()[1]?.url());
+    assert.equal(await page.locator("#fallback").isVisible(), false);
+  };
+  for (const attributes of ['seed="7"', 'lesson="election"']) await opened(attributes, () => false, keepsHeight);
+});
 
 test("an element that Moodle's editor has removed is rebuilt from its link", async () => {
   const link = (path: string): string => `<a class="raft-playground" href="${program.url}${path}">Raft</a>`;

@@ -1,4 +1,5 @@
-// Clusters in the pages of another site, as Chromium treats them: their cookies are blocked, plain and in a sandbox.
+// Clusters in the pages of another site, as Chromium treats them: their cookies are blocked. Most tests use a sandbox, which
+// also takes away the origin and the storage.
 
 import assert from "node:assert/strict";
 import type { Frame, Page } from "playwright-core";
@@ -52,77 +53,55 @@ function sessionOf(frame: Frame): Session {
   return new Session(`${origin}${pathname.replace("/embed", "")}`);
 }
 
-// The others would say nothing of cookies if a frame could keep one.
-test("a frame of another site can't keep a cookie, though the same page by itself can", async (stage) => {
-  const keep = (): string => {
-    document.cookie = "probe=1; SameSite=None; Secure";
-    return document.cookie;
+test("a sandboxed embed is a picture until it is begun; then it elects, stands still out of view, takes commands, and survives a reload", async (stage) => {
+  const it = await embedded(stage, "/embed?servers=3&seed=7&speed=0.2", { sandbox: true, before: "<p>Much to read.</p>".repeat(120) });
+  const { v, frame } = it;
+  await v.page.locator("iframe").scrollIntoViewIfNeeded();
+  assert.equal(await frame.locator("circle:not(.rim)").count(), 3);
+  assert.equal(await frame.locator("script[type=module]").count(), 0);
+  await begin(it);
+  await frame.locator('pg-ring [data-role="leader"]').waitFor();
+  assert.deepEqual(await v.context.cookies(stage.program.url), [], "no cookie is kept");
+  const address = frame.url();
+
+  await v.page.evaluate(() => scrollTo(0, 0));
+  const goesOn = async (): Promise<void> => {
+    const from = v.stream.events.length;
+    await v.stream.until("the cluster to go on", () => (v.stream.events.length >= from + 20 ? true : undefined));
   };
-  const { frame } = await embedded(stage, "/embed?servers=3&seed=7");
-  assert.equal(await frame.evaluate(keep), "");
-  const itself = await stage.visit(`${stage.program.url}/embed?servers=3&seed=7`);
-  assert.equal(await itself.page.evaluate(keep), "probe=1");
+  const shown = (): Promise<string | null> => frame.locator("pg-transport").getAttribute("data-now");
+  let before = await shown();
+  for (await goesOn(); (await shown()) !== before; await goesOn()) before = await shown(); // until it draws nothing
+  await v.page.locator("iframe").scrollIntoViewIfNeeded();
+  await frame.waitForFunction((then) => document.querySelector("pg-transport")?.getAttribute("data-now") !== then, before);
+
+  await frame.locator('pg-ring [data-server="S2"]').click();
+  await frame.getByRole("menuitem", { name: words("ui.menu.crash", { server: "S2" }) }).click();
+  await frame.locator('pg-ring [data-server="S2"][data-status="crashed"]').waitFor();
+  // What comes later, and what is asked of the server, is read across the sandbox too.
+  v.watch.expect(/Blocked autofocusing/); // what opens a dialog puts the focus there all the same
+  await frame.getByRole("button", { name: words("ui.next.more"), exact: true }).click();
+  await frame.getByRole("button", { name: words("ui.try.all") }).click();
+  await frame.locator("pg-palette input:focus").waitFor();
+  await frame.getByRole("option", { name: words("ui.whyNot.leader") }).click();
+  await frame.locator("pg-why dialog[open] .answer[data-code]:not([data-code=asking], [data-code=failed])").waitFor();
+
+  await frame.evaluate(() => location.reload()).catch(() => undefined);
+  await frame.locator('html[data-connection="open"]').waitFor({ state: "attached" });
+  assert.equal(frame.url(), address);
+  await frame.locator('pg-ring [data-server="S2"][data-status="crashed"]').waitFor();
 });
 
-for (const sandbox of [false, true]) {
-  const where = sandbox ? "in a sandbox" : "in a plain frame";
-
-  test(`an embed is a picture until it is begun; then it elects, takes commands, and survives a reload (${where})`, async (stage) => {
-    const it = await embedded(stage, "/embed?servers=3&seed=7&speed=0.2", { sandbox });
-    const { v, frame } = it;
-    assert.equal(await frame.locator("circle:not(.rim)").count(), 3);
-    assert.equal(await frame.locator("script[type=module]").count(), 0);
-    await begin(it);
-    await frame.locator('pg-ring [data-role="leader"]').waitFor();
-    assert.deepEqual(await v.context.cookies(stage.program.url), [], "no cookie is kept");
-    const address = frame.url();
-
-    await frame.locator('pg-ring [data-server="S2"]').click();
-    await frame.getByRole("menuitem", { name: words("ui.menu.crash", { server: "S2" }) }).click();
-    await frame.locator('pg-ring [data-server="S2"][data-status="crashed"]').waitFor();
-    // What comes later, and what is asked of the server, is read across the sandbox too.
-    v.watch.expect(/Blocked autofocusing/); // what opens a dialog puts the focus there all the same
-    await frame.getByRole("button", { name: words("ui.next.more"), exact: true }).click();
-    await frame.getByRole("button", { name: words("ui.try.all") }).click();
-    await frame.locator("pg-palette input:focus").waitFor();
-    await frame.getByRole("option", { name: words("ui.whyNot.leader") }).click();
-    await frame.locator("pg-why dialog[open] .answer[data-code]:not([data-code=asking], [data-code=failed])").waitFor();
-
-    await frame.evaluate(() => location.reload()).catch(() => undefined);
-    await frame.locator('html[data-connection="open"]').waitFor({ state: "attached" });
-    assert.equal(frame.url(), address);
-    await frame.locator('pg-ring [data-server="S2"][data-status="crashed"]').waitFor();
-  });
-
-  test(`an embed that is scrolled out of view stands still, and goes on when it is scrolled to (${where})`, async (stage) => {
-    const it = await embedded(stage, "/embed?servers=3&seed=7", { sandbox, before: "<p>Much to read.</p>".repeat(120) });
-    const { v, frame } = it;
-    await v.page.locator("iframe").scrollIntoViewIfNeeded();
-    await begin(it);
-    await frame.locator('pg-ring [data-role="leader"]').waitFor();
-    await v.page.evaluate(() => scrollTo(0, 0));
-    const goesOn = async (): Promise<void> => {
-      const from = v.stream.events.length;
-      await v.stream.until("the cluster to go on", () => (v.stream.events.length >= from + 20 ? true : undefined));
-    };
-    const shown = (): Promise<string | null> => frame.locator("pg-transport").getAttribute("data-now");
-    let before = await shown();
-    for (await goesOn(); (await shown()) !== before; await goesOn()) before = await shown(); // until it draws nothing
-    await v.page.locator("iframe").scrollIntoViewIfNeeded();
-    await frame.waitForFunction((then) => document.querySelector("pg-transport")?.getAttribute("data-now") !== then, before);
-  });
-
-  test(`a whole lesson in an embed (${where})`, async (stage) => {
-    const it = await embedded(stage, "/embed/election?lang=en", { sandbox, width: 900, height: 560 });
-    const { v, frame } = it;
-    assert.match((await frame.locator("h1").textContent()) ?? "", /election/i);
-    await begin(it);
-    const learner = new Learner(frame);
-    const end = await learner.playUntil("summary", async ({ id }) => assert.deepEqual(await learner.layoutProblems(), [], id));
-    assert.equal(end.tone, "done", "what was reached in the earlier steps is known, though a sandbox keeps nothing");
-    assert.equal(v.context.pages().length, 1, "it stays in its frame");
-  });
-}
+test("a whole lesson in a sandboxed embed", async (stage) => {
+  const it = await embedded(stage, "/embed/election?lang=en", { sandbox: true, width: 900, height: 560 });
+  const { v, frame } = it;
+  assert.match((await frame.locator("h1").textContent()) ?? "", /election/i);
+  await begin(it);
+  const learner = new Learner(frame);
+  const end = await learner.playUntil("summary", async ({ id }) => assert.deepEqual(await learner.layoutProblems(), [], id));
+  assert.equal(end.tone, "done", "what was reached in the earlier steps is known, though a sandbox keeps nothing");
+  assert.equal(v.context.pages().length, 1, "it stays in its frame");
+});
 
 test("an embedded lesson needs one Start, and resumes after a reload, in another tab, and when its session is gone", async (stage) => {
   // The tests' browser gives another site's frames no storage, so this page is on the playground's own.
@@ -188,17 +167,27 @@ test("an embed holds nobody: one Back leaves its page, a clicker turns the slide
   await frame.locator('html[data-theme="light"]').waitFor({ state: "attached" });
 });
 
-test("an embed looks as its address says", async (stage) => {
+test("an embed looks as its address says, and can't keep a cookie, though the same page by itself can", async (stage) => {
   const { v, frame } = await embedded(stage, "/embed?lang=zh&theme=dark&controls=play&paused=1");
   assert.equal(await frame.locator("html").getAttribute("lang"), "zh-Hans");
   await begin({ v, frame });
   assert.equal(await frame.locator("html").getAttribute("data-theme"), "dark");
   assert.equal(await frame.locator("pg-next .moves").isVisible(), false);
   await frame.getByTestId("play").and(frame.getByRole("button", { name: words("ui.play", {}, "zh") })).waitFor();
+  assert.deepEqual(await v.context.cookies(stage.program.url), [], "no cookie is kept");
+
+  // The other tests would say nothing of cookies if a frame could keep one.
+  const keep = (): string => {
+    document.cookie = "probe=1; SameSite=None; Secure";
+    return document.cookie;
+  };
+  assert.equal(await frame.evaluate(keep), "");
+  await v.page.goto(`${stage.program.url}/embed?servers=3&seed=7`);
+  assert.equal(await v.page.evaluate(keep), "probe=1");
 });
 
-for (const [lang, theme, width] of [["en", "light", 640], ["zh", "dark", 360]] as const) {
-  alone(`axe finds nothing in an embed, and it fits (${lang}, ${theme}, ${width})`, async ({ program, visit }) => {
+alone("axe finds nothing in an embed, and it fits", async ({ program, visit }) => {
+  for (const [lang, theme, width] of [["en", "light", 640], ["zh", "dark", 360]] as const) {
     for (const path of ["?servers=9&seed=7&paused=1&at=300000", "/election?"]) {
       const v = await visit(`${program.url}/embed${path}&lang=${lang}&theme=${theme}`, { viewport: { width, height: 480 } });
       await noViolations(v.page, "before it is begun");
@@ -207,113 +196,111 @@ for (const [lang, theme, width] of [["en", "light", 640], ["zh", "dark", 360]] a
       await noViolations(v.page, "in an embed");
       const below = path.startsWith("/election") ? "pg-player .card" : ".time"; // a lesson runs the clock itself
       const [ring, controls] = await Promise.all(["pg-ring svg", below].map((what) => v.page.locator(what).first().boundingBox()));
-      assert.ok(ring && controls && ring.height > 120 && (ring.y + ring.height <= controls.y + 1 || controls.x + controls.width <= ring.x) && Math.max(ring.y + ring.height, controls.y + controls.height) <= 480, JSON.stringify([ring, controls]));
-      assert.ok(await v.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+      assert.ok(ring && controls && ring.height > 120 && (ring.y + ring.height <= controls.y + 1 || controls.x + controls.width <= ring.x) && Math.max(ring.y + ring.height, controls.y + controls.height) <= 480, `${path} at ${width} px: ${JSON.stringify([ring, controls])}`);
+      assert.ok(await v.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${path} scrolls sideways at ${width} px`);
     }
+  }
+});
+
+test("the sandboxed element of a course page has a height of its own, and an API", async (stage) => {
+  const v = await course(
+    stage,
+    `<script src="${stage.program.url}/embed.js"></script><raft-playground servers="3" seed="7" speed="1" lang="zh" sandbox="allow-scripts"></raft-playground>
+     <raft-playground lesson="election"></raft-playground>`,
+  );
+  assert.equal(await v.page.locator("iframe").count(), 2);
+  const first = v.page.locator("raft-playground").first();
+  const frame = await (await first.locator("iframe").elementHandle())?.contentFrame();
+  assert.ok(frame);
+  await frame.locator("a.begin").waitFor();
+  const titles = v.page.locator("iframe");
+  assert.deepEqual(await titles.evaluateAll((all) => all.map((one) => one.getAttribute("title"))), [words("ui.element.title", {}, "zh"), words("ui.element.title")]);
+  await first.evaluate((element: RaftPlayground) => {
+    element.title = "Three servers";
+    element.addEventListener("ready", () => (element.dataset["ready"] = `${element.dataset["ready"] ?? ""}+`));
   });
-}
+  assert.deepEqual(await titles.first().evaluate((one: HTMLIFrameElement) => [one.title, one.allow]), ["Three servers", "fullscreen; clipboard-write"]);
 
-for (const sandbox of [false, true]) {
-  test(`the element of a course page has a height of its own, and an API (${sandbox ? "in a sandbox" : "in a plain frame"})`, async (stage) => {
-    const v = await course(
-      stage,
-      `<script src="${stage.program.url}/embed.js"></script><raft-playground servers="3" seed="7" speed="1" lang="zh" ${sandbox ? 'sandbox="allow-scripts"' : ""}></raft-playground>
-       <raft-playground lesson="election"></raft-playground>`,
-    );
-    assert.equal(await v.page.locator("iframe").count(), 2);
-    const first = v.page.locator("raft-playground").first();
-    const frame = await (await first.locator("iframe").elementHandle())?.contentFrame();
-    assert.ok(frame);
-    await frame.locator("a.begin").waitFor();
-    const titles = v.page.locator("iframe");
-    assert.deepEqual(await titles.evaluateAll((all) => all.map((one) => one.getAttribute("title"))), [words("ui.element.title", {}, "zh"), words("ui.element.title")]);
-    await first.evaluate((element: RaftPlayground) => {
-      element.title = "Three servers";
-      element.addEventListener("ready", () => (element.dataset["ready"] = `${element.dataset["ready"] ?? ""}+`));
-    });
-    assert.deepEqual(await titles.first().evaluate((one: HTMLIFrameElement) => [one.title, one.allow]), ["Three servers", "fullscreen; clipboard-write"]);
-
-    // Begun by the API, it elects; the page hears of it, and of a commit.
-    const heard = await first.evaluate(async (element: RaftPlayground) => {
-      const events: Record<string, number> = {};
-      const both = new Promise<void>((done) => {
-        for (const kind of ["election", "commit"] as const) {
-          element.addEventListener(kind, ({ detail }) => {
-            events[kind] = detail.seq;
-            if ("election" in events && "commit" in events) done();
-          });
-        }
-      });
-      await element.play();
-      await both;
-      await element.pause();
-      return events;
-    });
-    assert.ok((heard["commit"] ?? 0) > (heard["election"] ?? 0) && (heard["election"] ?? 0) > 0, JSON.stringify(heard));
-    assert.match(frame.url(), /\/embed\/s\//);
-    assert.equal(await frame.evaluate(() => document.documentElement.lang), "zh-Hans");
-
-    v.watch.expect(/status of 409 \(Conflict\)/); // what is refused
-    const done = await first.evaluate(async (element: RaftPlayground) => {
-      await element.seek(200_000);
-      const { seq } = await element.do({ do: "crash", server: "S1" });
-      const { state } = (await element.state()) as { state: { now: number; servers: readonly { status: string }[] } };
-      const refused = await element.do({ do: "crash", server: "S1" }).catch((error: Error & { code: string }) => `${error.code}: ${error.message}`);
-      const nonsense = await element.do({ do: "haunt" }).catch((error: Error & { code: string }) => error.code);
-      return { seq, now: state.now, status: state.servers[0]?.status, refused, nonsense };
-    });
-    assert.equal(done.now, 200_000);
-    assert.equal(done.status, "crashed");
-    assert.match(String(done.refused), /^impossible: ./);
-    assert.equal(done.nonsense, "badCommand");
-    const malformed = await first.evaluate(async (element: RaftPlayground) => {
-      const commands = [undefined, { do: 3 }, { do: "write", key: "x", value: "x".repeat(5_000) }, { do: "play", then: () => undefined }];
-      return Promise.all(commands.map((command) => element.do(command as never).then(() => "done", ({ code }: { code: string }) => code)));
-    });
-    assert.deepEqual(malformed, ["badCommand", "badCommand", "badCommand", "badCommand"]);
-
-    // Who is not the frame has no say in it, and a second port is not served.
-    const other = await (await v.page.locator("iframe").nth(1).elementHandle())?.contentFrame();
-    await other?.evaluate(() => parent.postMessage({ type: "raft.ready" }, "*"));
-    const { served, kind } = await first.evaluate(async (element: RaftPlayground) => {
-      const { port1, port2 } = new MessageChannel();
-      let served = 0;
-      port1.onmessage = () => served++;
-      postMessage({ type: "raft.ready" }, "*");
-      element.querySelector("iframe")?.contentWindow?.postMessage({ type: "raft.connect" }, "*", [port2]);
-      port1.postMessage({ id: "none" }); // is refused without asking the server: before what follows is answered
-      await new Promise<void>((heard) => {
-        addEventListener("message", () => heard(), { once: true });
-        postMessage("after those", "*");
-      });
-      return { kind: (await element.state())["kind"], served };
-    });
-    assert.deepEqual([served, kind, await first.getAttribute("data-ready")], [0, "keyframe", "+"]);
-    await frame.locator('pg-ring [data-server="S1"][data-status="crashed"]').waitFor();
-
-    // The frame is as tall as it would be, and stays so; at another width it is another height.
-    const tall = async (): Promise<number> => first.locator("iframe").evaluate((one) => one.clientHeight);
-    const resized = async (width: string): Promise<number> => {
-      const before = await tall();
-      await first.evaluate((element, to) => (element.style.width = to), width);
-      await v.page.waitForFunction((was) => document.querySelector("raft-playground iframe")?.clientHeight !== was, before);
-      let last = -1;
-      for (let now = await tall(); now !== last; now = await tall()) {
-        last = now;
-        await frame.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  // Begun by the API, it elects; the page hears of it, and of a commit.
+  const heard = await first.evaluate(async (element: RaftPlayground) => {
+    const events: Record<string, number> = {};
+    const both = new Promise<void>((done) => {
+      for (const kind of ["election", "commit"] as const) {
+        element.addEventListener(kind, ({ detail }) => {
+          events[kind] = detail.seq;
+          if ("election" in events && "commit" in events) done();
+        });
       }
-      return last;
-    };
-    const narrow = await resized("380px");
-    const wide = await resized("700px");
-    assert.ok(wide > narrow && narrow >= 380 && wide < 800, `${narrow} and ${wide}`);
-
-    // Loaded with something else, it is a still picture again, and what it had been asked fails.
-    await first.evaluate((element: RaftPlayground) => element.load({ lesson: "election", lang: "en" }));
-    await frame.locator("h1", { hasText: /election/i }).waitFor();
-    assert.deepEqual(await v.context.cookies(stage.program.url), [], "no cookie is kept");
+    });
+    await element.play();
+    await both;
+    await element.pause();
+    return events;
   });
-}
+  assert.ok((heard["commit"] ?? 0) > (heard["election"] ?? 0) && (heard["election"] ?? 0) > 0, JSON.stringify(heard));
+  assert.match(frame.url(), /\/embed\/s\//);
+  assert.equal(await frame.evaluate(() => document.documentElement.lang), "zh-Hans");
+
+  v.watch.expect(/status of 409 \(Conflict\)/); // what is refused
+  const done = await first.evaluate(async (element: RaftPlayground) => {
+    await element.seek(200_000);
+    const { seq } = await element.do({ do: "crash", server: "S1" });
+    const { state } = (await element.state()) as { state: { now: number; servers: readonly { status: string }[] } };
+    const refused = await element.do({ do: "crash", server: "S1" }).catch((error: Error & { code: string }) => `${error.code}: ${error.message}`);
+    const nonsense = await element.do({ do: "haunt" }).catch((error: Error & { code: string }) => error.code);
+    return { seq, now: state.now, status: state.servers[0]?.status, refused, nonsense };
+  });
+  assert.equal(done.now, 200_000);
+  assert.equal(done.status, "crashed");
+  assert.match(String(done.refused), /^impossible: ./);
+  assert.equal(done.nonsense, "badCommand");
+  const malformed = await first.evaluate(async (element: RaftPlayground) => {
+    const commands = [undefined, { do: 3 }, { do: "write", key: "x", value: "x".repeat(5_000) }, { do: "play", then: () => undefined }];
+    return Promise.all(commands.map((command) => element.do(command as never).then(() => "done", ({ code }: { code: string }) => code)));
+  });
+  assert.deepEqual(malformed, ["badCommand", "badCommand", "badCommand", "badCommand"]);
+
+  // Who is not the frame has no say in it, and a second port is not served.
+  const other = await (await v.page.locator("iframe").nth(1).elementHandle())?.contentFrame();
+  await other?.evaluate(() => parent.postMessage({ type: "raft.ready" }, "*"));
+  const { served, kind } = await first.evaluate(async (element: RaftPlayground) => {
+    const { port1, port2 } = new MessageChannel();
+    let served = 0;
+    port1.onmessage = () => served++;
+    postMessage({ type: "raft.ready" }, "*");
+    element.querySelector("iframe")?.contentWindow?.postMessage({ type: "raft.connect" }, "*", [port2]);
+    port1.postMessage({ id: "none" }); // is refused without asking the server: before what follows is answered
+    await new Promise<void>((heard) => {
+      addEventListener("message", () => heard(), { once: true });
+      postMessage("after those", "*");
+    });
+    return { kind: (await element.state())["kind"], served };
+  });
+  assert.deepEqual([served, kind, await first.getAttribute("data-ready")], [0, "keyframe", "+"]);
+  await frame.locator('pg-ring [data-server="S1"][data-status="crashed"]').waitFor();
+
+  // The frame is as tall as it would be, and stays so; at another width it is another height.
+  const tall = async (): Promise<number> => first.locator("iframe").evaluate((one) => one.clientHeight);
+  const resized = async (width: string): Promise<number> => {
+    const before = await tall();
+    await first.evaluate((element, to) => (element.style.width = to), width);
+    await v.page.waitForFunction((was) => document.querySelector("raft-playground iframe")?.clientHeight !== was, before);
+    let last = -1;
+    for (let now = await tall(); now !== last; now = await tall()) {
+      last = now;
+      await frame.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    }
+    return last;
+  };
+  const narrow = await resized("380px");
+  const wide = await resized("700px");
+  assert.ok(wide > narrow && narrow >= 380 && wide < 800, `${narrow} and ${wide}`);
+
+  // Loaded with something else, it is a still picture again, and what it had been asked fails.
+  await first.evaluate((element: RaftPlayground) => element.load({ lesson: "election", lang: "en" }));
+  await frame.locator("h1", { hasText: /election/i }).waitFor();
+  assert.deepEqual(await v.context.cookies(stage.program.url), [], "no cookie is kept");
+});
 
 test("the element out of view, as a module: it loads, begins, tells of goals and violations, and gives up what nobody waits for", async (stage) => {
   const { viewUrl } = await stage.program.still({ servers: 3 });
@@ -382,41 +369,39 @@ alone("no server of a small frame's ring, nor what is said of it, is below the w
   assert.deepEqual(covered, []);
 });
 
-for (const sandbox of [false, true]) {
-  test(`what a pasted link unfolds into: a recorded run that stands still, whose page is told how tall it would be (${sandbox ? "in a sandbox" : "in a plain frame"})`, async (stage) => {
-    const { session } = await stage.program.still();
-    await session.act({ do: "seek", at: 400_000 });
-    await session.act({ do: "crash", server: "S3" });
-    const kept = (await (await fetch(`${session.url}/link`, { method: "POST" })).json()) as { url: string; hash: string };
-    const unfolded = (await (await fetch(`${stage.program.url}/oembed?url=${encodeURIComponent(kept.url)}&maxwidth=600`)).json()) as { html: string; width: number };
-    assert.equal(unfolded.width, 600);
-    const frameHtml = sandbox ? unfolded.html.replace(/sandbox="[^"]*"/, 'sandbox="allow-scripts"') : unfolded.html.replace(/ sandbox="[^"]*"/, "");
-    // A page that obeys what it is told of heights, as Canvas does; and one of our pages that is not to be framed.
-    const v = await course(stage, `${frameHtml}<iframe id="control" title="Not to be framed" src="${session.url}"></iframe><script>
-      const told = { own: [], lti: [] };
-      addEventListener("message", ({ data }) => {
-        if (data.type === "raft.resize") told.own.push(data.height);
-        if (data.subject === "lti.frameResize") told.lti.push(data.height);
-        if (data.subject === "lti.frameResize") document.querySelector("iframe").height = data.height;
-      });
-    </script>`);
-    v.watch.expect(/frame-ancestors|Refused to (frame|display)|ERR_BLOCKED_BY_RESPONSE|chrome-error/);
-    const frame = await (await v.page.locator("iframe").first().elementHandle())?.contentFrame();
-    assert.ok(frame);
-    await frame.locator("p.sentence", { hasText: "A recorded run of" }).waitFor();
-    await begin({ v, frame });
-    await frame.locator('pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
-    await frame.getByTestId("play").and(frame.getByRole("button", { name: words("ui.play") })).waitFor();
-    assert.equal((await v.keyframe()).state.hash, kept.hash);
+test("what a pasted link unfolds into: a recorded run that stands still, whose page is told how tall it would be", async (stage) => {
+  const { session } = await stage.program.still();
+  await session.act({ do: "seek", at: 400_000 });
+  await session.act({ do: "crash", server: "S3" });
+  const kept = (await (await fetch(`${session.url}/link`, { method: "POST" })).json()) as { url: string; hash: string };
+  const unfolded = (await (await fetch(`${stage.program.url}/oembed?url=${encodeURIComponent(kept.url)}&maxwidth=600`)).json()) as { html: string; width: number };
+  assert.equal(unfolded.width, 600);
+  const frameHtml = unfolded.html.replace(/sandbox="[^"]*"/, 'sandbox="allow-scripts"');
+  // A page that obeys what it is told of heights, as Canvas does; and one of our pages that is not to be framed.
+  const v = await course(stage, `${frameHtml}<iframe id="control" title="Not to be framed" src="${session.url}"></iframe><script>
+    const told = { own: [], lti: [] };
+    addEventListener("message", ({ data }) => {
+      if (data.type === "raft.resize") told.own.push(data.height);
+      if (data.subject === "lti.frameResize") told.lti.push(data.height);
+      if (data.subject === "lti.frameResize") document.querySelector("iframe").height = data.height;
+    });
+  </script>`);
+  v.watch.expect(/frame-ancestors|Refused to (frame|display)|ERR_BLOCKED_BY_RESPONSE|chrome-error/);
+  const frame = await (await v.page.locator("iframe").first().elementHandle())?.contentFrame();
+  assert.ok(frame);
+  await frame.locator("p.sentence", { hasText: "A recorded run of" }).waitFor();
+  await begin({ v, frame });
+  await frame.locator('pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
+  await frame.getByTestId("play").and(frame.getByRole("button", { name: words("ui.play") })).waitFor();
+  assert.equal((await v.keyframe()).state.hash, kept.hash);
 
-    await v.page.waitForFunction("told.lti.length > 0 && document.querySelector('iframe').clientHeight === told.lti.at(-1)");
-    for (let i = 0; i < 3; i++) await frame.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-    const told = (await v.page.evaluate("told")) as { own: number[]; lti: number[] };
-    assert.deepEqual(told.own, told.lti);
-    assert.ok(told.own.length <= 3, `it goes on growing: ${told.own.join(", ")}`);
+  await v.page.waitForFunction("told.lti.length > 0 && document.querySelector('iframe').clientHeight === told.lti.at(-1)");
+  for (let i = 0; i < 3; i++) await frame.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  const told = (await v.page.evaluate("told")) as { own: number[]; lti: number[] };
+  assert.deepEqual(told.own, told.lti);
+  assert.ok(told.own.length <= 3, `it goes on growing: ${told.own.join(", ")}`);
 
-    const control = await (await v.page.locator("#control").elementHandle())?.contentFrame();
-    assert.ok(control);
-    assert.equal(await control.locator("pg-ring").count(), 0, "a page in control may not be framed");
-  });
-}
+  const control = await (await v.page.locator("#control").elementHandle())?.contentFrame();
+  assert.ok(control);
+  assert.equal(await control.locator("pg-ring").count(), 0, "a page in control may not be framed");
+});

@@ -25,29 +25,17 @@ after(async () => {
   await (program as Playground | undefined)?.stop();
 });
 
-test("Firefox draws a cluster whose servers can be read, and sees it elect a leader", async () => {
+test("Firefox draws a cluster whose servers can be read, sees it elect a leader, and runs a learner's code", async () => {
   await opened(program.url, async (page) => {
     await (await page.waitForSelector('html[data-connection="open"] pg-tour .main'))?.click();
     await page.waitForSelector(LEADER);
     readable(await page.evaluate(painted), 5);
-  });
-});
-
-test("Firefox runs a learner's code", async () => {
-  await opened(`${program.url}/build?lang=en`, async (page) => {
+    await page.goto(`${program.url}/build?lang=en`);
     await page.waitForSelector("pg-build-run .call ::-p-text(onElectionTimeout)");
   });
 });
 
-test("a lesson begins in Firefox by its form", async () => {
-  await opened(`${program.url}/lessons/election?lang=en#text`, async (page) => {
-    await Promise.all([page.waitForNavigation(), page.click('form[action$="/lessons/election"] button')]);
-    await page.waitForSelector('html[data-connection="open"] pg-player[data-spot]:not([data-busy]) .main');
-    readable(await page.evaluate(painted), 3);
-  });
-});
-
-test("a lesson's link turns into its player in Firefox, and a reload stays there", async () => {
+test("in Firefox a lesson's link turns into its player, a reload stays there, and another lesson begins by its form", async () => {
   await opened(`${program.url}/lessons/election?lang=en`, async (page) => {
     const ready = 'html[data-connection="open"] pg-player[data-spot]:not([data-busy]) .main';
     await page.waitForSelector(`${ready}:is([data-in-place] *)`);
@@ -55,6 +43,11 @@ test("a lesson's link turns into its player in Firefox, and a reload stays there
     await page.reload();
     await page.waitForSelector(ready);
     assert.equal(await page.evaluate(() => location.href), session);
+
+    await page.goto(`${program.url}/lessons/one-leader?lang=en#text`);
+    await Promise.all([page.waitForNavigation(), page.click('form[action$="/lessons/one-leader"] button')]);
+    await page.waitForSelector(ready);
+    readable(await page.evaluate(painted), 3);
   });
 });
 

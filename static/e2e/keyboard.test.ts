@@ -53,38 +53,15 @@ const tables: Way = {
 };
 
 for (const way of [picture, tables]) {
-  test(`in ${way.name} a leader is elected and crashed by keys alone, and heard of`, async ({ still }) => {
-    const v = await still();
-    await way.enter(v);
-    await choose(v, way, "S2", "ui.menu.timeout");
-    const leads = await steps(v, ({ servers }) => servers.find(({ role }) => role === "leader")?.server);
-    assert.equal(leads, "S2");
-    assert.match(await way.heard(v, "S2"), /leader/);
-    assert.match(await way.heard(v, "S3"), /follower/);
-    assert.match(await told(v), /S2 became the leader for term 1, with 3 of 5 votes/, "the narration is announced");
-
-    await choose(v, way, "S2", "ui.menu.crash");
-    await v.shows((await v.keyframe()).seq);
-    assert.match(await way.heard(v, "S2"), /crashed/);
-  });
-
-  test(`in ${way.name} votes are split by keys alone, and heard of`, async ({ still }) => {
-    const v = await still();
-    await way.enter(v);
-    await v.press("a");
-    const two = await steps(v, ({ servers }) => {
-      const names = servers.filter(({ role }) => role === "candidate").map(({ server }) => server);
-      return names.length > 1 ? names : undefined;
-    });
-    for (const server of two) assert.match(await way.heard(v, server), /candidate/);
-    assert.equal(new Set((await v.keyframe()).state.servers.filter(({ server }) => two.includes(server)).map(({ currentTerm }) => currentTerm)).size, 1, "of one term");
-  });
-
-  test(`in ${way.name} the cluster is split, written to and healed by keys alone, and heard of`, async ({ still }) => {
-    const v = await still();
+  test(`in ${way.name} keys alone elect a leader, split and heal the cluster, write and crash a server, and it is all heard`, async ({ still }) => {
+    const v = await still({ reducedMotion: "reduce" });
     await way.enter(v);
     await choose(v, way, "S1", "ui.menu.timeout");
-    await steps(v, ({ servers }) => servers.find(({ server, role }) => server === "S1" && role === "leader"));
+    const leads = await steps(v, ({ servers }) => servers.find(({ role }) => role === "leader")?.server);
+    assert.equal(leads, "S1");
+    assert.match(await way.heard(v, "S1"), /leader/);
+    assert.match(await way.heard(v, "S3"), /follower/);
+    assert.match(await told(v), /S1 became the leader for term 1, with 3 of 5 votes/, "the narration is announced");
 
     await v.press("p");
     await v.dialog.waitFor();
@@ -109,8 +86,26 @@ for (const way of [picture, tables]) {
     await v.stream.answers();
     await steps(v, ({ operations }) => operations.find(({ value, returned }) => value === "42" && returned !== undefined));
     assert.match(await told(v), /=\s42 took \d+\sms to commit/, "the answer is announced");
+
+    await choose(v, way, "S2", "ui.menu.crash");
+    await v.shows((await v.keyframe()).seq);
+    assert.match(await way.heard(v, "S2"), /crashed/);
   });
 }
+
+test("keys alone split the vote, and the picture and the tables both name the candidates", async ({ still }) => {
+  const v = await still({ reducedMotion: "reduce" });
+  await v.press("a");
+  const two = await steps(v, ({ servers }) => {
+    const names = servers.filter(({ role }) => role === "candidate").map(({ server }) => server);
+    return names.length > 1 ? names : undefined;
+  });
+  for (const way of [picture, tables]) {
+    await way.enter(v);
+    for (const server of two) assert.match(await way.heard(v, server), /candidate/, way.name);
+  }
+  assert.equal(new Set((await v.keyframe()).state.servers.filter(({ server }) => two.includes(server)).map(({ currentTerm }) => currentTerm)).size, 1, "of one term");
+});
 
 /** choose takes an item of a server's menu by keys: letters lead to it. */
 async function choose(v: Visit, way: Way, server: string, item: string): Promise<void> {

@@ -1,10 +1,12 @@
-// A lesson continues after its connection stalls or drops.
+// A lesson continues after its connection stalls or drops. The kinds of outage take turns, and a full sweep starts with each.
+// src/lesson/playthrough.test.ts loses every command and reply.
 
 import assert from "node:assert/strict";
 import type { Route } from "playwright-core";
 import { Learner, pressObviousButton, type SeenCard } from "./support/learner";
 import { Wire } from "./support/proxy";
 import { type Stage, suite } from "./support/suite";
+import { dealt } from "./support/sweep";
 import type { Visit } from "./support/visit";
 
 const test = suite();
@@ -12,6 +14,12 @@ const test = suite();
 const networkErrors = [/WebSocket connection to .* failed/, /net::ERR_/];
 const outages = ["requests", "replies", "drop"] as const;
 type Outage = (typeof outages)[number];
+
+/** Gives one kind of outage after the other. */
+function inTurn(first: Outage): () => Outage {
+  let turn = outages.indexOf(first);
+  return () => outages[turn++ % outages.length] ?? first;
+}
 
 /** Opens a page through the wire. Scripts load as they are needed, so they bypass it: lesson-figure.test.ts covers their failure. */
 async function open({ program, visit }: Stage, wire: Wire, path: string): Promise<Visit> {
@@ -51,40 +59,40 @@ async function during(outage: Outage, wire: Wire, v: Visit, act: () => Promise<u
 }
 
 /** Presses the obvious button of each card during an outage, and returns the cards that wait for a press. */
-async function play(v: Visit, wire: Wire, outage: Outage | undefined, isLast: (card: SeenCard) => boolean) {
+async function play(v: Visit, wire: Wire, outage: (() => Outage) | undefined, isLast: (card: SeenCard) => boolean) {
   const learner = new Learner(v.page);
   const seen: string[] = [];
   for (let card = await learner.settled(); !isLast(card); card = await learner.settled(card)) {
     assert.notEqual(card.kind, "exploring", seen.join("\n"));
     if (card.kind !== "running") seen.push(card.id);
     const press = async (): Promise<void> => assert.equal(await v.page.evaluate(pressObviousButton, card.kind), "");
-    await (outage === undefined ? press() : during(outage, wire, v, press));
+    await (outage === undefined ? press() : during(outage(), wire, v, press));
   }
   await v.page.getByTestId("notice").waitFor({ state: "detached" });
   return seen;
 }
 
-for (const lesson of ["replication", "two-leaders"]) {
-  test(`${lesson} shows the same cards if the connection fails at each one`, async (stage) => {
+for (const first of dealt(outages, 0, outages.length)) {
+  test(`lessons show the same cards if the connection fails at each one (first: ${first})`, async (stage) => {
     const wire = await Wire.to(stage.program.url);
     try {
-      let expected: string[] | undefined;
-      for (const outage of [undefined, ...outages]) {
-        const v = await open(stage, wire, `/lessons/${lesson}`);
-        const first = await new Learner(v.page).settled();
-        const seen = await play(v, wire, outage, ({ step, kind }) => step !== first.step || kind === "score");
-        expected ??= seen;
-        assert.deepEqual(seen, expected, outage);
-        await v.page.close();
+      for (const lesson of ["replication", "two-leaders"]) {
+        const seen: string[][] = [];
+        for (const outage of [undefined, inTurn(first)]) {
+          const v = await open(stage, wire, `/lessons/${lesson}`);
+          const start = await new Learner(v.page).settled();
+          seen.push(await play(v, wire, outage, ({ step, kind }) => step !== start.step || kind === "score"));
+          await v.page.close();
+        }
+        assert.deepEqual(seen[1], seen[0], lesson);
       }
     } finally {
       await wire.close();
     }
   });
-}
 
-for (const outage of outages) {
-  test(`a class gets the teacher's card and a student's answer after an outage: ${outage}`, async (stage) => {
+  test(`a class gets the teacher's card and a student's answer after outages (first: ${first})`, async (stage) => {
+    const outage = inTurn(first);
     const post = async (path: string, body: object): Promise<{ url: string; code: string }> =>
       (await fetch(stage.program.url + path, { method: "POST", body: JSON.stringify(body) })).json();
     const session = (await post("/api/sessions", { lesson: "one-leader", step: "crash" })).url.split("/").at(-1);
@@ -96,7 +104,7 @@ for (const outage of outages) {
       await play(teacher, podium, outage, ({ kind }) => kind === "predict");
       const choice = student.page.locator(".choice-button:enabled").nth(1);
       await choice.waitFor();
-      await during(outage, seat, student, () => choice.click());
+      await during(outage(), seat, student, () => choice.click());
       await teacher.page.locator(".room .so-far", { hasText: "1 of 1" }).waitFor();
       await new Learner(teacher.page).next();
       await play(teacher, podium, outage, ({ kind }) => kind === "verdict");
@@ -109,7 +117,8 @@ for (const outage of outages) {
     }
   });
 
-  test(`a homework task earns its points after an outage: ${outage}`, async (stage) => {
+  test(`a homework task earns its points after outages (first: ${first})`, async (stage) => {
+    const outage = inTurn(first);
     const own = await enroll(stage);
     const wire = await Wire.to(stage.program.url);
     try {
@@ -119,7 +128,7 @@ for (const outage of outages) {
       await play(v, wire, outage, ({ kind }) => kind === "task");
       await learner.move("partition", "Cut off S1");
       await v.stream.event("the run has begun", () => true);
-      await during(outage, wire, v, () => v.frame());
+      await during(outage(), wire, v, () => v.frame());
       await learner.sees("result");
       await play(v, wire, outage, ({ kind }) => kind === "summary");
       await v.page.locator(".unsaved").waitFor({ state: "detached" });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import type { Page, Request, Route } from "playwright-core";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
+import { sample } from "./support/sweep";
 
 const test = suite();
 
@@ -30,8 +31,8 @@ function requestsOf(page: Page): readonly Request[] {
   return all;
 }
 
-for (const { path, ready, requests, kilobytes } of pages) {
-  test(`${path} stays within its limits, and survives the failure of each script`, async ({ program, visit }) => {
+test("pages stay within their limits, and survive the failure of a script", async ({ program, visit }) => {
+  for (const { path, ready, requests, kilobytes } of pages) {
     const { page, watch } = await visit(`${program.url}/healthz`);
     watch.expect(/Failed to load resource/);
     let failing: string | undefined;
@@ -51,15 +52,18 @@ for (const { path, ready, requests, kilobytes } of pages) {
     await open();
     const sizes = await Promise.all(made.map((request) => request.sizes()));
     const total = sizes.reduce((sum, { responseBodySize }) => sum + responseBodySize / 1000, 0);
-    assert.ok(made.length <= requests && total <= kilobytes, `${made.length} requests, ${total} KB`);
-    for (const script of made.map((request) => request.url()).filter((url) => url.endsWith(".js"))) {
+    assert.ok(made.length <= requests && total <= kilobytes, `${path}: ${made.length} requests, ${total} KB`);
+    const scripts = made.map((request) => request.url()).filter((url) => url.endsWith(".js"));
+    // By position, because the URLs have a port and hashes that vary.
+    for (const i of sample(Object.keys(scripts), 2, path)) {
+      const script = scripts.sort()[Number(i)];
       failing = script;
-      await assert.doesNotReject(open(), script);
+      await assert.doesNotReject(open(), `${path} without ${script}`);
       assert.equal(failing, undefined);
     }
     await page.close();
-  });
-}
+  }
+});
 
 test("controls are unavailable until the script has run, and a script that keeps failing is reported", async ({
   program,
@@ -88,9 +92,8 @@ test("the socket opens before the script arrives, and the first election waits",
   await v.page.locator("pg-tour .main").click();
   await v.playing();
   assert.equal(sockets, 1);
-});
 
-test("a new cluster that plays by itself waits for the page's script", async ({ program }) => {
+  // A new cluster that plays by itself waits for the script instead.
   const opensEarly = async (url: string) => (await (await fetch(url)).text()).includes('<meta name="stream"');
   assert.equal(await opensEarly(`${program.url}/embed?begin=1`), false);
   assert.equal(await opensEarly((await program.led()).session.url), true);

@@ -1,4 +1,5 @@
-// Two learners play rounds of break-it. The page and the server each decide a part of what they are asked.
+// A learner plays break-it. The page and the server each decide a part of what is asked.
+// src/practice/ladder.test.ts and the server's ladder_test.go test those decisions over many rounds.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -57,30 +58,24 @@ async function answer(page: Page, style: Style, rung: string, { moves = [] }: An
   }
 }
 
-/** Returns what the learner was asked, and the text of the round's result. */
-async function round(page: Page, style: Style): Promise<{ asked: Asked[]; result: string }> {
-  const asked: Asked[] = [];
-  if (await page.locator(".result").isVisible()) await press(page, "Another round");
-  for (let i = 0; i < 5; i++) {
-    const id = await exerciseOn(page);
-    const reply = await fetch(new URL("/api/practice/solution", page.url()), {
-      method: "POST",
-      body: JSON.stringify(id),
-    });
-    const { bug, turns } = (await reply.json()) as { bug: string; turns: [{ given: Answer }] };
-    const { rung = "alone" } = id;
-    await answer(page, style, rung, turns[0].given);
-    const isBroken = (await marked(page)) === "right";
-    asked.push({ bug, rung, told: await page.locator(".exercise footer").innerText() });
-    if (isBroken) {
-      await press(page, "Why did that work?");
-      await page.locator(".step-choices button").first().dispatchEvent("click");
-    }
-    await press(page, i < 4 ? "Next exercise" : "See the result");
+/** Plays one exercise, and returns what the learner was asked and told. */
+async function exercise(page: Page, style: Style, isLast: boolean): Promise<Asked> {
+  const id = await exerciseOn(page);
+  const reply = await fetch(new URL("/api/practice/solution", page.url()), {
+    method: "POST",
+    body: JSON.stringify(id),
+  });
+  const { bug, turns } = (await reply.json()) as { bug: string; turns: [{ given: Answer }] };
+  const { rung = "alone" } = id;
+  await answer(page, style, rung, turns[0].given);
+  const isBroken = (await marked(page)) === "right";
+  const told = await page.locator(".exercise footer").innerText();
+  if (isBroken) {
+    await press(page, "Why did that work?");
+    await page.locator(".step-choices button").first().dispatchEvent("click");
   }
-  for (const { bug } of asked) assert.ok(asked.filter((one) => one.bug === bug).length <= 2, `${bug} came too often`);
-  const result = await page.locator(".result").innerText();
-  return { asked, result };
+  await press(page, isLast ? "See the result" : "Next exercise");
+  return { bug, rung, told };
 }
 
 /** Calls the bugs A, B and so on, in the order in which they appear. */
@@ -89,34 +84,20 @@ function outline(asked: readonly Asked[]): string {
   return asked.map(({ bug, rung }) => `${String.fromCharCode(65 + bugs.indexOf(bug))} ${rung}`).join(", ");
 }
 
-test("a learner who copies hints masters nothing, and gets the same bugs again", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice`);
+test("puzzles that were solved with help earn no mastery, and come back without it", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice`, { reducedMotion: "reduce" });
   await begin(page, program.url);
-  const [first, second] = [await round(page, "copies hints"), await round(page, "copies hints")];
-  const asked = [...first.asked, ...second.asked];
-  assert.match(outline(asked), /^A help, B help, C help, D help, E help, A alone, B alone, /);
-  for (const { told } of asked) assert.match(told, /Solved with help/);
-  assert.match(first.result, /You solved 5 puzzles with help/);
-  assert.doesNotMatch(first.result + second.result, /mastered|no mistakes|Level [23]/i);
-});
+  const asked: Asked[] = [];
+  for (const style of ["gives up", "copies hints", "copies hints", "copies hints", "copies hints"] as const)
+    asked.push(await exercise(page, style, asked.length === 4));
+  const result = await page.locator(".result").innerText();
+  assert.match(result, /You solved 4 puzzles with help/);
+  assert.doesNotMatch(result, /mastered|no mistakes|Level [23]/i);
 
-test("a learner who improves climbs to the top rung, and masters an idea there", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice`);
-  await begin(page, program.url);
-  const first = await round(page, "gives up");
-  assert.equal(outline(first.asked), "A help, B help, C help, D help, E help");
-  assert.match(first.asked[0]?.told ?? "", /Introduction: /);
-  assert.doesNotMatch(first.result, /mastered/i);
-  const rounds = [first];
-  const climbed = (): readonly Asked[] | undefined => {
-    const all = rounds.flatMap(({ asked }) => asked);
-    const ladders = first.asked.map(({ bug }) => all.filter((one) => one.bug === bug));
-    return ladders.find((ladder) => ladder.some(({ rung }) => rung === "alone"));
-  };
-  while (climbed() === undefined || !rounds.some(({ result }) => result.includes("You've mastered"))) {
-    assert.ok(rounds.length < 8, "nothing is mastered, or no missed bug has reached the top rung");
-    rounds.push(await round(page, "solves"));
-  }
-  assert.match(outline(climbed() ?? []), /^A help, A help, A alone/);
-  assert.match(climbed()?.[2]?.told ?? "", /Correct/);
+  await press(page, "Another round");
+  for (const style of ["copies hints", "solves"] as const) asked.push(await exercise(page, style, false));
+  assert.equal(outline(asked), "A help, B help, C help, D help, E help, B alone, C alone");
+  const verdicts = asked.map(({ told }) => /Solved with help|Introduction: |Correct/.exec(told)?.[0]);
+  const helped = "Solved with help";
+  assert.deepEqual(verdicts, ["Introduction: ", helped, helped, helped, helped, helped, "Correct"]);
 });

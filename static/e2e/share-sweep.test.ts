@@ -1,8 +1,7 @@
 // Share opens without an error in every lesson step and on every figure, and its links open. The lists come from the program.
-// SEED chooses a sample, and `make sweep-share` tries them all, most of the steps without a browser.
+// CI tries a sample, and a full sweep tries them all, most of the steps without a browser.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import type { Page } from "playwright-core";
 import { StoryDraft } from "../src/views/share/story-draft";
 import { pastOf, type Recording } from "../src/views/story/reel";
@@ -11,19 +10,11 @@ import { en } from "../src/words/catalogue";
 import { translator } from "../src/words/i18n";
 import { words } from "./support/catalogue";
 import { type Stage, suite } from "./support/suite";
+import { isFullSweep, rank, sample } from "./support/sweep";
 
-const isFullRun = process.env["SWEEP"] === "all";
 const test = suite();
 const calm = { reducedMotion: "reduce" } as const;
 const caption = "#player [data-current]";
-
-function sample(all: readonly string[], size: number): readonly string[] {
-  const rank = (one: string): string =>
-    createHash("sha256")
-      .update(`${process.env["SEED"] ?? 1} ${one}`)
-      .digest("hex");
-  return [...all].sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, size);
-}
 
 /** Every step on the course map, as the end of its URL. */
 async function stepsOf({ url }: Stage["program"]): Promise<readonly string[]> {
@@ -60,7 +51,7 @@ test("a lesson step's links open: the lesson's, and that of the story that Share
     await (await opened(url)).text();
     return (await opened(`${program.url}/api/story/recording?story=${story}`)).json() as Promise<Recording>;
   };
-  const steps = sample(await stepsOf(program), isFullRun ? Infinity : 12);
+  const steps = sample(await stepsOf(program), 12);
   let stories = 0;
   for (const step of steps) {
     const link = new URL(`${program.url}/lessons/${step}`);
@@ -77,13 +68,14 @@ test("a lesson step's links open: the lesson's, and that of the story that Share
     stories++;
   }
   assert.ok(stories > 0);
-  if (isFullRun) console.log(`${steps.length} steps, ${stories} with a story`);
+  if (isFullSweep) console.log(`${steps.length} steps, ${stories} with a story`);
 });
 
 test("in a lesson, Share opens on the lesson and without an error", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/story`, calm);
   const unstarted = "election?step=first";
-  for (const step of [unstarted, ...sample(await stepsOf(program), isFullRun ? 10 : 1)]) {
+  const shuffled = [...(await stepsOf(program))].sort((a, b) => rank(a) - rank(b));
+  for (const step of [unstarted, ...shuffled.slice(0, isFullSweep ? 10 : 1)]) {
     await page.goto(`${program.url}/lessons/${step}`, { waitUntil: "commit" });
     await page.locator("pg-player[data-spot]:not([data-busy]), body.trace").first().waitFor();
     if ((await page.locator("body.trace").count()) > 0) continue;
@@ -107,7 +99,7 @@ test("Share opens on figures, and its links open", async ({ program, visit }) =>
   const names = figures.map(({ story }) => story);
   assert.ok(names.length > 10);
   const { page } = await visit(`${program.url}/story`, calm);
-  for (const name of sample(names, isFullRun ? Infinity : 1)) {
+  for (const name of sample(names, 1)) {
     await page.goto(`${program.url}/story?story=${name}`);
     await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
     await storyOpens(page);
