@@ -90,6 +90,12 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const reads = (): boolean => writes((one) => one.outcome === "ok" && (one.result ?? "") === (claim.result ?? ""));
   const isCutOff = (): boolean => server.Role === "leader" && !server.Reach.Reached && counts(server);
   const twoLeaders = (): boolean => works() && server.Role === "leader" && server.Term < leader.Term;
+  /** No third server has won a term between those of the two. */
+  const succeeds = (): boolean => {
+    const others = since(0, "role", { to: "leader" }).filter((won) => won.server !== claim.leader);
+    const earlier = others.filter(({ term }) => term < leader.Term).sort((a, b) => a.term - b.term);
+    return earlier.at(-1)?.server === claim.server;
+  };
   const survives = (): boolean => has(now.leader) && writes(({ Index }) => Index > 0);
   const nobodyWins = (
     term = Math.max(
@@ -413,6 +419,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     campaign: () => each((one) => runs(one) && (wasTimedOut(one.Name) || (isOut() && one.Reach.Reached))),
     replaced: () =>
       works() &&
+      succeeds() &&
       wonSince().some((won) => won.server === claim.leader) &&
       ousters().some((old) => old.server === claim.server),
     defeated: () =>
@@ -431,13 +438,14 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ),
     cutOff: () => isOut() && isCutOff(),
     leaderless: isOut,
-    twoLeaders,
+    twoLeaders: () => twoLeaders() && succeeds(),
+    staleLeader: twoLeaders,
     unstable: () =>
       stepDowns().length > 0 &&
       timeouts(0).length > 1 &&
       (isOut() || now.at - lastWin().at < 4 * timing().electionTimeout[1]),
     unseatedAgain: () => ousters().length >= (claim.times ?? Infinity),
-    reelected: () => headlines.unseated() && works(),
+    reelected: () => headlines.unseated() && works() && wonSince().some((won) => won.server === claim.leader),
     survivedCrash: () =>
       survives() &&
       writes(({ invoked }) =>
@@ -451,6 +459,9 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ),
     behind: () => works() && server.Commit < leader.Commit,
     caughtUp: () =>
+      each(({ Name }) =>
+        ever((then) => then.servers.some(({ Last }) => Last > (named(Name, then)?.Last ?? Infinity))),
+      ) &&
       each(({ Name, Last }) =>
         chapter.some((then) => then.leader && Last >= named(then.leader, then).Commit && named(Name, then)),
       ),

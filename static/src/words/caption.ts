@@ -26,6 +26,7 @@ const stated: Partial<Record<Headline, RegExp>> = {
   led: /^won(Joint)?$/,
   replaced: /^won(Joint)?$/,
   twoLeaders: /^won(Joint)?$/,
+  staleLeader: /^won(Joint)?$/,
   unseated: /^won(Joint)?$/,
   reelected: /^won(Joint)?$/,
   stranded: /^stranded/,
@@ -72,7 +73,8 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
     isOfOtherRequest(facts.headline, some),
   );
   // After an action, an old change of leader would read as its result.
-  const goesOn = isOld && (acts.length === 0 ? detail !== undefined : facts.headline.kind === "twoLeaders");
+  const hasTwoLeaders = facts.headline.kind === "twoLeaders" || facts.headline.kind === "staleLeader";
+  const goesOn = isOld && (acts.length === 0 ? detail !== undefined : hasTwoLeaders);
   const isSilent = isRuleOff || isAside || repeatsAction || isOfOther || goesOn;
   const headline = isSilent ? "" : words.t("ui.chapters.headline", { title });
   const untold = turns.filter((turn) => isSilent || !states(facts.headline, factOf(turn)));

@@ -4,7 +4,7 @@ import type { Server, State } from "../../wire/protocol";
 import { isCandidate } from "../condition";
 import { reach, wayOut } from "../reach";
 import { type Ending, end } from "./ending-kinds";
-import { type Line, lineOf, type Plot, type Step, say, serverOf } from "./plot";
+import { type Line, lineOf, type Plot, type Step, say, serverOf, tookOverFrom } from "./plot";
 
 export function followCandidacy(plot: Plot, { event, after }: Step): Plot {
   if (event.kind !== "role" && (event.kind !== "timerFired" || event.timer !== "election")) return plot;
@@ -32,7 +32,7 @@ export function candidacy(plot: Plot, state: State, leader: Server | undefined):
     return undefined;
   if (leader && timedOut.includes(leader.server)) {
     const old = plot.unseated?.leader;
-    return old && old !== leader.server ? end({ kind: "replaced", leader: leader.server, server: old }) : undefined;
+    return tookOverFrom(plot, leader, old) ? end({ kind: "replaced", leader: leader.server, server: old }) : undefined;
   }
   const reason = timedOut.length === 1 && !plot.winners.includes(server) ? setback(plot, server) : undefined;
   const asking = state.servers.filter(

@@ -8,7 +8,7 @@ import { connected, reach, wayOut } from "../reach";
 import { contenders, splitVote } from "../situation";
 import { awaited } from "./ending-data";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
-import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
+import { type Claim, lineOf, names, type Plot, serverOf, tookOverFrom } from "./plot";
 import {
   holdout,
   joint,
@@ -104,7 +104,12 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   const data = load ?? stored(plot, state);
   const both = twoLeaders(state, leader);
   const undone = lapsed(plot, leader);
-  if (both) return end(both, undone, both, load);
+  if (both) {
+    // A page may lack the history, but nobody can have led between two consecutive terms.
+    const isNextTerm = serverOf(state, both.server)?.currentTerm === leader.currentTerm - 1;
+    const isSuccessor = isNextTerm || tookOverFrom(plot, leader, both.server);
+    return end(isSuccessor ? both : { ...both, kind: "staleLeader" }, undone, both, load);
+  }
   const without = majority(state, leader);
   const config = inForce(leader, state);
   const changing = joint(leader, state);

@@ -32,6 +32,7 @@ export type Headline =
   | "cutOff"
   | "leaderless"
   | "twoLeaders"
+  | "staleLeader"
   | "replaced"
   | "defeated"
   | "unseated"

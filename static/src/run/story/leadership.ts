@@ -103,6 +103,7 @@ function win(plot: Plot, event: EventOf<"role">, state: State): Plot {
   const next = {
     ...plot,
     won,
+    predecessor: won.server === plot.won?.server ? plot.predecessor : plot.won?.server,
     lacked: names(state.servers.filter((one) => write && one.status === "up" && !holds(one, write, state))),
     winners: [...new Set([...plot.winners, server])],
     defeats: {},

@@ -141,6 +141,8 @@ export type Plot = Chapter & {
   readonly timedOut?: ServerName | undefined;
   /** The latest election that was won. */
   readonly won?: EventOf<"role">;
+  /** The last other server that won an election before that. */
+  readonly predecessor?: ServerName | undefined;
   /** The running servers that lacked the newest committed write when it was won. */
   readonly lacked?: readonly ServerName[];
   /** When its winner crashed. */
@@ -196,6 +198,11 @@ export function names(servers: readonly Server[]): readonly ServerName[] {
 /** The latest line of one of these kinds. */
 export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKind[]): Line | undefined {
   return lines.filter(({ kind }) => kinds.includes(kind)).at(-1);
+}
+
+/** Whether the events show that a leader took over directly from another server. */
+export function tookOverFrom({ won, predecessor }: Plot, leader: Server, old: ServerName | undefined): boolean {
+  return won?.server === leader.server && old !== undefined && predecessor === old;
 }
 
 /** The server that the visitor has transferred the leadership to. */

@@ -128,10 +128,11 @@ export function voters({ won, configIndex = 0, isUnsafe }: Plot, state: State): 
   return joint(server, state) ? undefined : { kind: "pending", server: server.server, servers };
 }
 
-/** That a replaced leader doesn't know it yet. */
+/** That a former leader doesn't know yet that its term is over. Of several, it names the latest. */
 export function twoLeaders({ servers }: State, leader: Server): Claim<"twoLeaders"> | undefined {
   const term = leader.currentTerm;
-  const old = servers.find(({ role, currentTerm }) => role === "leader" && currentTerm < term);
+  const former = servers.filter(({ role, currentTerm }) => role === "leader" && currentTerm < term);
+  const [old] = former.sort((a, b) => b.currentTerm - a.currentTerm);
   return old && { kind: "twoLeaders", server: old.server, leader: leader.server, term };
 }
 
