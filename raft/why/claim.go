@@ -72,6 +72,8 @@ type Culprit struct {
 
 	Requested bool `json:"requested,omitempty"` // it's a membership change that hasn't been committed
 	Explains  bool `json:"explains,omitempty"`  // the run's events show that it accounts for the outcome; only in a Record
+
+	ReplayOnly bool `json:"replayOnly,omitempty"` // nothing but the replay shows that it mattered; only in a Record
 }
 
 // Replay is the run without an answer's culprits. It's the same as the real run before From. From then on, Actions

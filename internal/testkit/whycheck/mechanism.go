@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftplayground/raft"
-	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 )
 
@@ -17,8 +16,7 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 		if c.Reason == "read" || c.Reason == "lease" || c.Reason == "leaseOver" {
 			return r.provedRead(c, o, last), true
 		}
-		_, command := decode(c.entry())
-		fits := map[string]bool{"counted": true, "inherited": !r.paxos, "logged": command.Op == kv.Get}
+		fits := map[string]bool{"counted": true, "inherited": !r.paxos}
 		return fits[c.Reason] && r.countedCopies(c, last), true
 	case "local":
 		reply := r.past.before(last).last(func(e *event) bool {

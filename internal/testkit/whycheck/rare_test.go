@@ -2,6 +2,8 @@ package whycheck_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,12 +24,27 @@ var (
 	aboutS3       = why.Query{Question: why.Behind, Server: 3}
 )
 
-// rareRuns have three servers, and S1 leads first. Each line of a script is a time in ms and a command.
-var rareRuns = []struct {
+// rareRun has three servers, and S1 leads first. Each line of its script is a time in ms and a command.
+type rareRun struct {
 	query   why.Query
 	untilMs raft.Micros
 	script  string
-}{
+}
+
+func (run rareRun) ask(t *testing.T) (*whycheck.Run, *why.Answer) {
+	r, h := playScript(t, sim.Raft, run.script)
+	if run.query.Question == why.Write && run.query.Operation == 0 { // the script's last, which waits for a client
+		run.query.Operation, _ = h.OperationOf(r.Seq())
+	}
+	r.RunUntil(run.untilMs * 1000)
+	a, err := why.Ask(r.Cluster, h, run.query)
+	if err != nil {
+		t.Fatalf("%+v: %v", run.query, err)
+	}
+	return r, &a
+}
+
+var rareRuns = []rareRun{
 	{why.Query{Question: why.Commit, Server: 1, Index: 2}, 1500, `
 		200 "crash","server":"S3"
 		300 ` + writeX + `
@@ -177,13 +194,8 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 		}
 		visit(r, &a)
 	}
-	for _, rare := range rareRuns {
-		r, h := playScript(t, sim.Raft, rare.script)
-		if rare.query.Question == why.Write && rare.query.Operation == 0 { // the script's last, which waits for a client
-			rare.query.Operation, _ = h.OperationOf(r.Seq())
-		}
-		r.RunUntil(rare.untilMs * 1000)
-		ask(r, h, rare.query)
+	for _, rare := range slices.AppendSeq(slices.Clone(rareRuns), maps.Values(reasonRuns)) {
+		visit(rare.ask(t))
 	}
 	r, h := playScript(t, sim.MultiPaxos, `
 		200 "configure","heartbeat":1000000,"electionTimeout":[3000000,4000000]

@@ -160,6 +160,16 @@ func (p *present) fitsPrinciple(a *answer, c *claim) bool {
 	return false
 }
 
+// hadSplitVote reports whether, since some time, a server refused a candidate in favor of another in a term that nobody won.
+func (r *Run) hadSplitVote(since raft.Micros) bool {
+	return r.past.has(func(e *event) bool {
+		if e.at < since || e.kind != sim.VoteDecided || e.reason != "alreadyVoted" {
+			return false
+		}
+		return !r.past.has(func(won *event) bool { return won.becomes(raft.Leader) && won.Term == e.Term })
+	})
+}
+
 // failedElections counts the terms that began between the previous leader's own end and a win, and that lie between theirs.
 func (r *Run) failedElections(won *event) (n uint64) {
 	all := r.reigns()

@@ -36,8 +36,6 @@ func tellDecision(v *view.View, a *answer.Answer, e raft.Entry, o *history.Opera
 	switch {
 	case !v.Paxos && claim.Term != e.Term:
 		claim.Reason, claim.Rule = "inherited", raft.RuleCommitOwnTerm.String()
-	case o != nil && o.IsRead():
-		claim.Reason, claim.PeerIndex = "logged", 0
 	case o != nil:
 		claim.Client, claim.PeerIndex = o.Client.String(), 0
 	default:
