@@ -27,6 +27,8 @@ type History struct {
 type Vote struct {
 	Event answer.Citation
 	Facts answer.Facts
+
+	IsPreVote bool
 }
 
 // IsOwnVote reports whether the server refused because it had voted for itself, which it does whatever the other candidate does.
@@ -64,7 +66,7 @@ func (h *History) Observe(e *sim.Event) {
 		h.observeLink(e)
 	case sim.VoteDecided, sim.Ignored, sim.Promised:
 		if f, ok := VoteOf(e); ok {
-			h.Votes[e.Seq] = Vote{citation(e), f}
+			h.Votes[e.Seq] = Vote{Event: citation(e), Facts: f, IsPreVote: e.Fact != nil && e.Fact.Message == raft.PreVote}
 		}
 	case sim.Waiting, sim.Invoked, sim.Retried, sim.Returned:
 		h.observeOperation(e)

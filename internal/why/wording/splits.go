@@ -38,24 +38,30 @@ func markSplitVotes(v *view.View, a *answer.Answer, s *cause.Symptom) {
 	}
 }
 
-// wereVotesSplit reports whether an election between two times had no winner, although a majority voted in it.
+// wereVotesSplit reports whether, in an election between two times, a majority voted, but not for the same candidate. An election
+// whose winning votes only came too late doesn't count.
 func wereVotesSplit(v *view.View, from, to raft.Micros) bool {
-	voters := map[raft.Term][]raft.NodeID{}
+	votedFor := map[raft.Term]map[raft.NodeID]raft.NodeID{}
 	var refusals []answer.Facts
 	for _, vote := range v.History.Votes {
-		f := vote.Facts
-		hadVoted := f.Reason == raft.ReasonAlreadyVoted.String()
-		if hadVoted || f.Reason == "granted" {
-			voters[f.PeerTerm] = union(voters[f.PeerTerm], f.Server, f.Peer)
-		}
-		if hadVoted && from <= vote.Event.At && vote.Event.At <= to {
+		switch f := vote.Facts; {
+		case vote.IsPreVote:
+		case f.Reason == "granted":
+			if votedFor[f.PeerTerm] == nil {
+				votedFor[f.PeerTerm] = map[raft.NodeID]raft.NodeID{}
+			}
+			votedFor[f.PeerTerm][f.Server] = max(votedFor[f.PeerTerm][f.Server], f.Peer) // only a broken rule allows two
+		case f.Reason == raft.ReasonAlreadyVoted.String() && from <= vote.Event.At && vote.Event.At <= to:
 			refusals = append(refusals, f)
 		}
 	}
 	return slices.ContainsFunc(refusals, func(f answer.Facts) bool {
-		candidate, term := v.Server(f.Peer), f.PeerTerm
-		hasFailed := candidate.CurrentTerm > term && v.History.LeaderOf(term) < 0
-		voted := func(id raft.NodeID) bool { return slices.Contains(voters[term], id) }
-		return hasFailed && clusterfacts.Count(&candidate.Conf, voted).Reached
+		refused, votes := v.Server(f.Peer), votedFor[f.PeerTerm]
+		winners := v.Where(func(s *view.Server) bool {
+			return clusterfacts.Count(&refused.Conf, func(id raft.NodeID) bool { return votes[id] == s.ID }).Reached
+		})
+		majorityVoted := clusterfacts.Count(&refused.Conf, func(id raft.NodeID) bool { return votes[id] != raft.None }).Reached
+		isOver := refused.CurrentTerm > f.PeerTerm
+		return isOver && majorityVoted && len(winners) == 0 && v.History.LeaderOf(f.PeerTerm) < 0
 	})
 }
