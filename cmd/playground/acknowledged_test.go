@@ -32,7 +32,7 @@ func TestEverythingAcknowledgedIsStored(t *testing.T) {
 		t.Skip("restarts the server for each kind of stored thing")
 	}
 	dir := t.TempDir()
-	s := &sweep{child: startChild(t, dir)}
+	s := &promiseSweep{child: startChild(t, dir)}
 	defer func() { s.kill() }()
 	restart := func() {
 		s.kill()
@@ -62,20 +62,20 @@ func TestEverythingAcknowledgedIsStored(t *testing.T) {
 	}
 }
 
-type sweep struct {
+type promiseSweep struct {
 	*child
 	reply, location string // of the last request
 }
 
 // limitFiles limits the size of the server's files. With 0, every write fails, as on a full disk.
-func (s *sweep) limitFiles(size uint64) {
+func (s *promiseSweep) limitFiles(size uint64) {
 	if err := unix.Prlimit(s.cmd.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: size, Max: unix.RLIM_INFINITY}, nil); err != nil {
 		s.Fatal(err)
 	}
 }
 
 // send reports whether a request succeeds. It doesn't follow a redirect.
-func (s *sweep) send(method, path, contentType, body string) bool {
+func (s *promiseSweep) send(method, path, contentType, body string) bool {
 	request, err := http.NewRequestWithContext(s.Context(), method, s.url+path, strings.NewReader(body))
 	if err != nil {
 		s.Fatal(err)
@@ -94,32 +94,32 @@ func (s *sweep) send(method, path, contentType, body string) bool {
 	return response.StatusCode < 400
 }
 
-func (s *sweep) get(path string) string {
+func (s *promiseSweep) get(path string) string {
 	if !s.send(http.MethodGet, path, "", "") {
 		return "not found"
 	}
 	return s.reply
 }
 
-func (s *sweep) postJSON(path, body string) bool {
+func (s *promiseSweep) postJSON(path, body string) bool {
 	return s.send(http.MethodPost, path, "application/json", body)
 }
 
-func (s *sweep) postForm(path, form string) bool {
+func (s *promiseSweep) postForm(path, form string) bool {
 	return s.send(http.MethodPost, path, "application/x-www-form-urlencoded", form)
 }
 
 // field returns a string from the last reply's JSON.
-func (s *sweep) field(name string) string { return matchIn(s.reply, `"`+name+`":"([^"]*)"`) }
+func (s *promiseSweep) field(name string) string { return matchIn(s.reply, `"`+name+`":"([^"]*)"`) }
 
 // scenario describes a session's run without its clock, which may have moved on.
-func (s *sweep) scenario(session string) string {
+func (s *promiseSweep) scenario(session string) string {
 	var run struct{ Seed, Servers, Actions json.RawMessage }
 	_ = json.Unmarshal([]byte(s.get(session+"/scenario")), &run) // a missing session has an empty run
 	return fmt.Sprintf("%s", run)
 }
 
-func (s *sweep) clusterPromises() []promise {
+func (s *promiseSweep) clusterPromises() []promise {
 	session, lesson, link, story := "/s/none", "/s/none", "/m/none", "none"
 	return []promise{
 		{"a cluster", func() bool {
@@ -144,7 +144,7 @@ func (s *sweep) clusterPromises() []promise {
 }
 
 // inClass connects to a class, sends a command unless it is empty, and returns the last class frame and whether there was an ack.
-func (s *sweep) inClass(stream, command string) (frame map[string]any, acknowledged bool) {
+func (s *promiseSweep) inClass(stream, command string) (frame map[string]any, acknowledged bool) {
 	client, _, err := wsconn.Dial(s.Context(), s.url+stream, nil)
 	if err != nil {
 		s.Fatal(err)
@@ -171,7 +171,7 @@ func (s *sweep) inClass(stream, command string) (frame map[string]any, acknowled
 	}
 }
 
-func (s *sweep) classPromises() []promise {
+func (s *promiseSweep) classPromises() []promise {
 	s.postForm("/teach", "")
 	teacher, class, me := s.location, "", ""
 	shown := func(stream string, fields ...string) func() string {
@@ -212,7 +212,7 @@ func (s *sweep) classPromises() []promise {
 	}
 }
 
-func (s *sweep) progressPromises() []promise {
+func (s *promiseSweep) progressPromises() []promise {
 	code := ""
 	save := func(path, fields string) func() bool {
 		return func() bool {
@@ -238,7 +238,7 @@ func (s *sweep) progressPromises() []promise {
 	}
 }
 
-func (s *sweep) assignmentPromises() []promise {
+func (s *promiseSweep) assignmentPromises() []promise {
 	results, students := "/results/none", map[string]string{}
 	grades := func() string { return s.get(results + "/grades.csv") }
 	form := func(path, fields string) func() bool { return func() bool { return s.postForm(results+path, fields) } }

@@ -90,7 +90,9 @@ test("no sentence about a change makes a server its own opponent", () => {
   for (const log of [reelection.join(""), ...names.flatMap(sample)]) {
     for (const { cause } of changesIn([log])) {
       if (cause.fields["from"] !== cause.fields["peer"]) continue;
-      const texts = ["cause", "advice"].map((group) => en[`ui.trace.logs.${group}.${cause.code}`]).join(" ");
+      const texts = ["cause", "advice"]
+        .map((group) => Reflect.get(en, `ui.trace.logs.${group}.${cause.code}`))
+        .join(" ");
       assert.ok(!texts.includes("{from}") || !texts.includes("{peer}"), texts);
     }
   }
