@@ -52,7 +52,7 @@ func TestErrorsNameTheirLine(t *testing.T) {
 	s := newDefaultSite(t)
 	numbers := map[string]bool{}
 	for path, body := range map[string]string{
-		"/nowhere":                               `reference number (\d{9})\.`,
+		"/experiments/downtime?runs=0":           `reference number (\d{9})\.`,
 		"/s/" + strings.Repeat("a", 26) + "/why": `"number":"(\d{9})"`,
 	} {
 		w := httptest.NewRecorder() // without a network: over one, the answer can arrive before the line is logged
@@ -68,5 +68,8 @@ func TestErrorsNameTheirLine(t *testing.T) {
 	}
 	if len(numbers) != 2 {
 		t.Errorf("two requests have the numbers %v", numbers)
+	}
+	if page := s.get("/nowhere"); page.StatusCode != http.StatusNotFound || strings.Contains(page.body, "reference number") {
+		t.Errorf("a wrong URL has status %d, or asks for a report: %s", page.StatusCode, page.body)
 	}
 }

@@ -45,7 +45,7 @@ var sitePages = []sitePage{
 	{"/practice/teaching", "ui.teaching", "ui.practice.teaching.link", "ui.practice.teaching.what ui.practice.teaching.print* ui.practice.teaching.embed* ui.practice.teaching.own*", ""},
 	{"/build/check", "ui.teaching", "ui.teaching.homework.project", "build.class.about build.class.title build.teaching*", ""},
 	{"/", "", "ui.nav.playground", "ui.description ui.help.intro ui.help.menus ui.help.keys", "ui.map.words.playground"},
-	{"/systems", "ui.nav.playground", "ui.systems", "ui.map.systems.what ui.beside.title ui.systems.raft.what ui.systems.paxos.what ui.systems.both.what", ""},
+	{"/systems", "ui.nav.playground", "ui.systems", "ui.map.systems.what ui.setup.raft ui.setup.paxos", ""},
 	{"/systems#presets", "ui.nav.playground", "ui.systems.settings", "ui.systems.what ui.systems.election* ui.systems.heartbeat*", "ui.map.words.systems"},
 	{"/glossary", "", "ui.glossary", "ui.glossary.what", "ui.map.words.glossary"},
 }

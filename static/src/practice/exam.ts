@@ -147,7 +147,10 @@ export class Exam {
       html`<p class="where">${t("ui.practice.ungraded")}</p>`,
       t("ui.practice.exam"),
       html`<p>${t("ui.practice.exam.what", { n, minutes: Math.ceil((n * minutesPerQuestion) / 5) * 5, pass: passMark(n) })}</p>`,
-      html`<ul class="idea-bars">${this.#ideas.map(({ title }) => html`<li><b>${title}</b></li>`)}</ul>`,
+      html`<div class="exam-topics">
+        <p>${t("ui.practice.exam.covers")}</p>
+        <ul>${this.#ideas.map(({ title }) => html`<li>${title}</li>`)}</ul>
+      </div>`,
       html`<div class="actions stacked">${this.#startButton(t("ui.practice.exam.start"), "main")}</div>`,
     )}</section>`;
   }

@@ -93,7 +93,6 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 	page := ui.ErrorData{
 		Printer: printer,
 		Status:  p.Status,
-		Number:  httpx.RequestID(r),
 		Title:   p.Title(printer),
 		Detail:  p.Detail(printer),
 		Anyhow:  p.Payload,
@@ -102,6 +101,9 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		Lost:    p.Code == "noSession" && r.Method == http.MethodGet,
 		Joins:   p.Code == CodeNoClass || p.Code == CodeNotTeacher,
 		Code:    cmp.Or(r.URL.Query().Get("code"), httpx.PathParam(r, "code")),
+	}
+	if p.Code != "notFound" { // a wrong URL is nothing to report
+		page.Number = httpx.RequestID(r)
 	}
 	if p.overloaded() && mayRepeat(r) {
 		page.RetrySeconds, page.RetryForm = p.retrySeconds(), postedForm(r)
