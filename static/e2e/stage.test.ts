@@ -201,6 +201,7 @@ test(`a lesson shows both algorithms with one clock`, async (stage) => {
   const v = await openStep(stage, "multi-paxos/gap", phone);
   const [own, other] = [v.page.locator(".lesson-stage > .cluster-picture"), v.page.locator("pg-beside")];
   await other.locator('[data-type="noop"]').first().waitFor();
+  await other.locator('.client-path[d^="M"]').waitFor({ state: "attached" }); // it comes from the other run's own events
   for (const viewport of [phone, desktop]) {
     check(`the logs at ${viewport.width} px`);
     await resize(v.page, viewport);
@@ -240,7 +241,17 @@ test(`a lesson shows both algorithms with one clock`, async (stage) => {
 test("the side-by-side page follows a look into the past, and says when only one side got a command", async (stage) => {
   const { session } = await stage.program.still();
   await session.act({ do: "seek", at: 700_000 });
-  const v = await stage.visit(`${session.url}/beside`);
+  const v = await stage.visit(session.url);
+  check("the cluster's menu leads to the lesson, which points to Paxos for one value");
+  await v.loaded();
+  await (await v.inBar("[data-settings]")).click();
+  await v.item("ui.setup.comparison").click();
+  await v.page.locator(".card").getByText("what does Raft gain").waitFor();
+  await new Learner(v.page).next();
+  await v.page.locator('.card a[href$="/lessons/paxos"]').waitFor();
+
+  check("the page");
+  await v.page.goto(`${session.url}/beside`);
   const leaders = v.page.locator('pg-ring [data-role="leader"]');
   await leaders.nth(1).waitFor();
   assert.equal(await v.page.locator("iframe").count(), 0);
@@ -250,6 +261,7 @@ test("the side-by-side page follows a look into the past, and says when only one
   await v.page.locator("pg-track input").press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
+  await v.page.getByText(words("ui.stage.whoseBar", { name: "Raft" })).waitFor();
 
   check("the palette offers neither sharing nor a class");
   await v.press("Control+k");
@@ -264,6 +276,16 @@ test("the side-by-side page follows a look into the past, and says when only one
 
   await v.page.getByRole("link", { name: words("ui.beside.leader.link") }).click();
   await v.page.getByText("Who can become leader?").filter({ visible: true }).first().waitFor();
+  await new Learner(v.page).use("explore");
+  await v.page.getByText(words("ui.stage.whoseCaption", { name: "Multi-Paxos" })).waitFor();
+
+  check("the palette leads to the page");
+  await v.page.goto(session.url);
+  await v.loaded();
+  await v.press("Control+k");
+  await v.dialog.getByRole("combobox").fill("side by side");
+  await v.dialog.getByRole("option", { name: words("ui.setup.both") }).click();
+  await v.page.waitForURL(/\/beside$/);
 });
 
 test("on a phone, the side-by-side page opens on two rings, with its heading and its move in view", async (stage) => {

@@ -5,6 +5,7 @@ import { list, number, record, text } from "../wire/json";
 import type { Deed, Frame, Micros, State } from "../wire/protocol";
 import type { Read } from "../wire/request";
 import { backfill } from "./backfill";
+import type { Past } from "./past";
 import { Store } from "./store";
 
 const withSkipped = record({ skipped: list(record({ at: number, do: text })) });
@@ -40,14 +41,18 @@ export class OtherRun {
     this.#connection.open(undefined);
   }
 
-  /** stateAt is undefined until the first frame has arrived. Only a page that is `looking` back needs the past. */
-  stateAt(at: Micros, looking: boolean): State | undefined {
+  /** stateAt is undefined until the first frame has arrived. With `needsPast`, the events before that frame are fetched. */
+  stateAt(at: Micros, needsPast: boolean): State | undefined {
     const store = this.#store;
     if (store === undefined) return undefined;
     store.advance(at);
-    if (store.state.now <= at) return store.state;
-    if (looking) this.#fillPast?.();
-    return store.past.stateAt(at);
+    if (needsPast) this.#fillPast?.();
+    return store.state.now <= at ? store.state : store.past.stateAt(at);
+  }
+
+  /** The events that led to its states. It is undefined whenever stateAt is. */
+  get past(): Past | undefined {
+    return this.#store?.past;
   }
 
   /** lastSkipped is the latest command up to a time that only the page's own cluster carried out. */
@@ -60,7 +65,7 @@ export class OtherRun {
       const store = new Store(frame);
       this.#store = store;
       this.#skipped = withSkipped(frame) ? frame.skipped : [];
-      // What led up to the keyframe is only fetched if the page looks back.
+      // What led up to the keyframe is only fetched if the page needs it.
       this.#fillPast = () => {
         this.#fillPast = undefined;
         void backfill(store.past, read).then(() => this.onChange());

@@ -4,6 +4,7 @@ import test from "node:test";
 import { cutsBetween, server, state } from "../../run/fixtures";
 import type { Line, LineKind } from "../../run/story/plot";
 import type { Server, State } from "../../wire/protocol";
+import type { ToldStory } from "../../words/story";
 import { acting } from "../context-fixture";
 import { cardMoves, nextSteps, restartStep, suggested, thirdOnPhone } from "./next-steps";
 
@@ -42,6 +43,15 @@ test("side by side, the faults name their servers, because the clusters may have
       .map(({ label }) => label);
   assert.deepEqual(labels(false), ["Crash the leader", "Split the network"]);
   assert.deepEqual(labels(true), ["Crash S5", "Cut off S1 and S5"]);
+});
+
+test("an old leader's own view is suggested for one cluster, but not side by side", () => {
+  const servers = names.map((name) => server(name, { currentTerm: name === "S1" ? 1 : 2, role: name <= "S2" ? "leader" : "follower" }));
+  const split = state({ founders: names, servers, cuts: cutsBetween(names, [["S1"], names.slice(1)]) });
+  const story = { facts: { seen: [], lines: [], headline: { kind: "twoLeaders" } } } as unknown as ToldStory;
+  const suggestion = (isSideBySide: boolean): string | undefined => cardMoves(acting({ state: split, isSideBySide }), story).suggestion?.label;
+  assert.equal(suggestion(false), "See it as S1 does");
+  assert.equal(suggestion(true), undefined);
 });
 
 test("the server to time out can reach a majority, and doesn't change with the timers", () => {

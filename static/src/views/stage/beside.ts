@@ -42,7 +42,8 @@ export class Beside extends View {
     const follows = [model.stream, model.room && model.past];
     if (!same(follows, this.#follows)) source.run.open();
     this.#follows = follows;
-    this.#state = source.run.stateAt(model.shown, model.looking);
+    // A lesson's step starts in the middle of a short run, whose past says which server each client talked to.
+    this.#state = source.run.stateAt(model.shown, model.looking || model.lesson !== undefined);
     const [own, other] = names(model);
     const skipped = source.run.lastSkipped(model.shown);
     const { t } = model.words;
@@ -55,14 +56,18 @@ export class Beside extends View {
       <p class="both ${skipped === undefined ? "" : "differs"}" role="status">
         ${skipped === undefined ? t("ui.stage.bothSides") : t("ui.stage.oneSide", { name: own, what: deedName(skipped, model.words) })}
       </p>
+      <p class="whose">${t(model.lesson === undefined ? "ui.stage.whoseBar" : "ui.stage.whoseCaption", { name: own })}</p>
     `;
   }
 
   protected override drawn(model: Model): void {
     const [state, source] = [this.#state, this.#source];
-    if (state === undefined || source === undefined) return;
+    const past = source?.run.past;
+    if (state === undefined || source === undefined || past === undefined) return;
     const scene = this.#scene(model.scene);
-    const other = { ...model, state, words: source.words, scene, selectedMessage: undefined };
+    // The ring also reads events, for example to say why a leader stepped down.
+    const run = { state, past, seq: past.reached(state.now) };
+    const other = { ...model, ...run, words: source.words, scene, selectedMessage: undefined };
     for (const view of this.querySelectorAll("pg-ring, pg-stored")) if (view instanceof View) view.draw(other);
   }
 
