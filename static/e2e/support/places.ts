@@ -27,7 +27,7 @@ export type Place = {
 
 /** These aren't pages, or only lead to one. */
 const notPages =
-  /^\/(api|code|counterexamples|static|oembed|healthz|readyz)\b|^\/ranges\/ring|\.\w+$|\/(stream|state|source|ways|link|scenario|images\/.*)$/;
+  /^\/(api|code|counterexamples|static|oembed|healthz|readyz)\b|^\/ranges\/ring|\.\w+$|\/(stream|state|source|ways|keys|link|scenario|images\/.*)$/;
 
 /** These need a course platform, replicas, the command line, a stored link, graded attempts or a student's click. */
 const outOfReach = /^\/(embed\/lti|cluster|trace\/|m\/|class\/\{code\}\/s\/)|\/(attempts|review\/.*)$/;
