@@ -14,6 +14,7 @@ const senders: Readonly<Record<string, number>> = {
   "web/ui/assignment_entry.templ": 5, // an extension; merging; opening a run; a new link; renaming
   "web/internal/assignments/pages.templ": 3, // granting a point (in grading.test.ts); erasing; restoring (in the Go tests only)
   "web/internal/assignments/roster_preview.templ": 1, // applying a roster
+  "web/internal/assignments/roster_menus.templ": 1, // choosing who work counts for
   "static/src/assignment.ts": 1, // what the settings add up to (in grading.test.ts)
   "static/src/views/roster-preview.ts": 1, // what a roster would change (in assignment.test.ts)
   // Course platforms require HTTPS, where browsers send Sec-Fetch-Site. lti.test.ts and the Go tests have their forms.
