@@ -17,6 +17,9 @@ import (
 // Earlier releases could overlook a goal after a rewind. If the learner then reached a later goal of the step, the run
 // that was stored for it proves the overlooked goal too.
 
+// MayLackCredit reports whether Recheck could find anything in a lesson. Importable packages expose this method.
+func (r *Record) MayLackCredit(l *lesson.Lesson) bool { return r.RecheckDigest(l) != "" }
+
 // RecheckDigest identifies the work that Recheck would replay in a lesson, and is empty if there is none. An outline, as from Each, is
 // enough: a run is stored when it reaches a new goal, so the goals and their times stand for the runs.
 func (r *Record) RecheckDigest(l *lesson.Lesson) string {
