@@ -34,9 +34,9 @@ func medianFigure(g Group, label Phrase, notes ...Phrase) Figure {
 
 // comparedFigure is a median that readers compare with a baseline. It gets a note if the difference may be chance, which large
 // type would make look like an effect.
-func comparedFigure(g, baseline Group, label Phrase) Figure {
+func comparedFigure(g, baseline Group, label, baselineLabel Phrase) Figure {
 	if baseline.Runs > 0 && compare(g, baseline) == unclear {
-		return medianFigure(g, label, phrase("answer.unclear"))
+		return medianFigure(g, label, phrase("answer.unclear", "baseline", baselineLabel))
 	}
 	return medianFigure(g, label)
 }

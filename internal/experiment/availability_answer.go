@@ -33,19 +33,19 @@ func availabilityAnswer(r *Result, key, fault string) Answer {
 		}
 	}
 	a := Answer{Caption: []Phrase{phrase(key+"."+fault, "setting", quoted)}}
-	if widest > 0 {
-		a.Caption = append(a.Caption, phrase("answer.widest"))
+	label, plain := r.Request.Experiment.SeriesLabel, r.group(seriesRaft, quoted)
+	differs := func(name string) bool { return compare(r.group(name, quoted), plain) != unclear }
+	if widest > 0 && slices.ContainsFunc(options, differs) {
+		a.Caption = append(a.Caption, phrase(key+".widest"))
 	}
 	if harmless > 0 {
 		a.Caption = append(a.Caption, phrase(key+".harmless", "setting", harmless))
 	}
-	plain := r.group(seriesRaft, quoted)
 	for _, name := range r.Request.Series {
-		label := r.Request.Experiment.SeriesLabel(name)
 		if name == seriesRaft {
-			a.Figures = append(a.Figures, medianFigure(plain, label))
+			a.Figures = append(a.Figures, medianFigure(plain, label(name)))
 		} else {
-			a.Figures = append(a.Figures, comparedFigure(r.group(name, quoted), plain, label))
+			a.Figures = append(a.Figures, comparedFigure(r.group(name, quoted), plain, label(name), label(seriesRaft)))
 		}
 	}
 	return a

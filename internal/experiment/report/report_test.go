@@ -213,9 +213,9 @@ func TestAnswersNameTheirConditionAndIncludeTheWinner(t *testing.T) {
 	}{
 		{
 			invented(t, "packet-loss", "links=all&series=raft,prevote,checkquorum,both", loss...),
-			"Median availability when all links lose 40% of their messages. Raft's options differ most there. " +
-				"Up to 20% loss, they all have a median of 100%. | 52% Raft [] | 20% Raft + PreVote [] | " +
-				"52% Raft + CheckQuorum [no clear difference] | 87% Raft + both []",
+			"Median availability when all links lose 40% of their messages. Raft's options differ most at this loss rate. " +
+				"With up to 20% loss, the median is 100% with every option. | 52% Raft [] | 20% Raft + PreVote [] | " +
+				"52% Raft + CheckQuorum [no clear difference from Raft] | 87% Raft + both []",
 		},
 		{
 			invented(t, "downtime", "spread=5", slices.Repeat([]float64{7000, 175, 7000, 175, 10_000, 400}, 2)...),
@@ -224,14 +224,18 @@ func TestAnswersNameTheirConditionAndIncludeTheWinner(t *testing.T) {
 		},
 		{
 			invented(t, "figure16-top", "series=150-151,150-175", 3700, 134, 9000, 625),
-			"Median time without a leader, by election timeout. The default disk write time of 2.4 ms is fitted to the paper's " +
-				"curves, so a match doesn't confirm them. | 3.7 s 150–151 ms [paper: 1.2 s slowest: 9 s] | " +
-				"134 ms 150–175 ms [paper: 141 ms slowest: 625 ms]",
+			"Median time without a leader, by election timeout. The disk write time of 2.4 ms is fitted to the Raft paper's " +
+				"curves, so a match doesn't confirm them. | 3.7 s 150–151 ms [paper: 1.2 s our slowest: 9 s] | " +
+				"134 ms 150–175 ms [paper: 141 ms our slowest: 625 ms]",
+		},
+		{
+			invented(t, "figure16-top", "series=150-175&write=8", 255),
+			"Median time without a leader, by election timeout. | 255 ms 150–175 ms [our slowest: 255 ms]",
 		},
 		{
 			invented(t, "regions", "series=write,lease&client=southeast-asia", 270, 160, 320, 230, 320, 170, 181, 3, 180, 76),
 			"For a client in Southeast Asia, writes are fastest with the leader in Southeast Asia or Japan East. Median latencies " +
-				"with the leader in Southeast Asia: | 181 ms Write [worst region: 320 ms] | 3 ms Lease read []",
+				"with the leader in Southeast Asia: | 181 ms Write [320 ms with the leader in West Europe] | 3 ms Lease read []",
 		},
 	} {
 		answer := AnswerOf(english, c.result)
