@@ -164,7 +164,10 @@ test("a poll leaves the projector's buttons in view, and large text suits every 
   }
 });
 
-test("a tab that was closed during a run reopens on the card that the run led to", async ({ program, visit }) => {
+test("a reopened tab and a second device show the class's card, and either turns the cards", async ({
+  program,
+  visit,
+}) => {
   const body = new URLSearchParams({ lesson: "one-lecture", step: "election" });
   const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
   for (const command of [

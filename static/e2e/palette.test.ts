@@ -5,7 +5,7 @@ import { suite } from "./support/suite";
 
 const test = suite();
 
-test("what is typed before a dialog's script has come does nothing to the cluster", async ({ still }) => {
+test("keys wait for a dialog's script, and the palette finds, explains and does an action", async ({ still }) => {
   const v = await still();
   let come = (): void => {};
   const wait = new Promise<void>((resolve) => (come = resolve));

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
+import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { check } from "./support/check";
 import { coveredServers } from "./support/covered";
@@ -226,6 +227,7 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
     { do: "configure", preVote: true },
   ]);
   assert.deepEqual(await moves(), before);
+  await noViolations(v.page, "on a phone");
   for (const [width, height] of [
     [390, 664],
     [320, 640],

@@ -162,7 +162,7 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.ok((await embed.locator("textarea").inputValue()).startsWith(`<iframe src="${figure.suggestedFilename()}"`));
 });
 
-test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {
+test("a run is saved as a lesson step with a chosen goal, and Embed previews it", async ({ still }) => {
   const v = await still({ viewport: { width: 360, height: 640 } });
   const section = v.page.locator("pg-share");
   const chooseGoal = async (): Promise<void> => {
