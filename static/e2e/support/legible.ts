@@ -130,11 +130,21 @@ function findIllegible(within: string): string[] {
     }
     const page = document.documentElement;
     const scrolls = [page, document.body].every((one) => getComputedStyle(one).overflowY !== "hidden");
+    if (scrolls && isUnderActions(line)) return false;
     const end = scrolls ? page.scrollHeight - scrollY : innerHeight;
     if (box.left >= -1 && box.right <= page.clientWidth + 1 && box.top + scrollY >= -1 && box.bottom <= end + 1)
       return true;
     report(line, "is off the screen");
     return false;
+  }
+
+  /** What is under a form's sticky buttons is as good as scrolled out, if the page can scroll far enough to show it. */
+  function isUnderActions({ element, box }: Line): boolean {
+    const actions = element.closest("form")?.querySelector(":scope > .actions");
+    if (!actions || actions.contains(element) || getComputedStyle(actions).position !== "sticky") return false;
+    const { top, bottom } = actions.getBoundingClientRect();
+    const room = document.documentElement.scrollHeight - innerHeight - scrollY;
+    return box.bottom > top && box.top < bottom && box.bottom - top <= room;
   }
 
   function coverOf({ element, box }: Line): Element | undefined {

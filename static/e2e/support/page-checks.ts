@@ -23,8 +23,8 @@ export const rawText = /\b(?:ui|event|rule|role|error)\.[a-z]+|\{\w+(?::\w+)?\}/
 export const accessibility: Check = ({ page }) => violationsInBothThemes(page);
 
 export const mainButton: Check = async ({ page, place }) => {
-  const { route, within, hasButtonAtEnd = buttonAtEnd.test(route) } = place;
-  return hasButtonAtEnd ? [] : hiddenButton(page, within);
+  const { route, within } = place;
+  return buttonAtEnd.test(route) ? [] : hiddenButton(page, within);
 };
 
 export const legibility: Check = async ({ page, place: { within } }) => {

@@ -21,8 +21,6 @@ export type Place = {
   readonly close?: (v: Visit) => Promise<unknown>;
   /** What is meant to cover the rest of the page. */
   readonly within?: string;
-  /** Like `buttonAtEnd`, for a page that `open` leads to. */
-  readonly hasButtonAtEnd?: boolean;
 };
 
 /** These aren't pages, or only lead to one. */
@@ -330,7 +328,6 @@ export const places: readonly Place[] = [
   {
     name: "preview of a roster",
     route: "{results}",
-    hasButtonAtEnd: true, // the teacher reads the changes first
     open: steps(click("#roster summary"), chooseRoster, click("#roster button"), shows("#roster-preview"), (v) =>
       v.page.waitForLoadState(),
     ),
