@@ -241,6 +241,27 @@ func TestTheResultsPageOffersTheRowOfAMistypedID(t *testing.T) {
 	h.wantCells("Ann Lee:20")
 }
 
+func TestWorkCanGoToAStudentWithWhomItHasNothingInCommon(t *testing.T) {
+	h := newHomework(t, Options{}, "lesson", "find-the-bug")
+	h.redirect(h.uploadRoster("学号,姓名\n20260105,陈欣怡\n20260106,杨芳\n"))
+	h.joinAndEarn("陈欣怡", "20260105", 1)
+	const chen, yang = `<option value="20260501"`, `<option value="20260106"`
+	page := h.uploadRoster("Student ID,Name\n20260501,Xinyi Chen\n20260106,Fang Yang\n", "preview", "1")
+	if !strings.Contains(page.body, chen) || strings.Contains(page.body, yang) {
+		t.Errorf("the preview should offer only the student who is added: %s", page.body)
+	}
+	h.confirmRoster(h.formIn(page))
+	from := ""
+	for _, step := range [][2]string{{"20260106", "Fang Yang:20 Xinyi Chen:0"}, {"20260501", "Fang Yang:0 Xinyi Chen:20"}} {
+		if page := h.get(h.results).body; !strings.Contains(page, chen) || !strings.Contains(page, yang) {
+			t.Errorf("the results page should offer both students: %s", page)
+		}
+		h.decide(from, step[0])
+		from = step[0]
+		h.wantCells(step[1])
+	}
+}
+
 func TestARenumberedNamesakeLeavesWorkUndecided(t *testing.T) {
 	inBothWays(t, func(h homework, upload func(string)) {
 		upload("Roll No,Name\nCS-21,Bo Li\nCS-22,Wei Zhang\nCS-23,Wei Zhang\n")

@@ -13,13 +13,16 @@ type Match struct {
 	// Last is the row that the work has last counted for. It is zero if no roster and no teacher has decided about the work.
 	Last    gradebook.Person
 	Row     int
-	Options []int // the rows that the teacher can choose
-	Open    []int // without a Row: the rows that may own the work, and get an empty cell instead of 0
+	Options []int // the rows that have something in common with the work
+	// Spare has further rows to offer, which have no work, if the work has no row or only a teacher's choice. Matches share it.
+	Spare []int `json:"-"`
+	Open  []int // without a Row: the rows that may own the work, and get an empty cell instead of 0
 	// Guess is the row to preselect because of its name, or NoRow. It counts only if a teacher confirms it.
 	Guess int
 	// Clue says what points to the Open rows or, without any, to the Options. It is set only without a Row.
 	Clue Clue
 
+	hadRow  bool               // on the old roster
 	offered []gradebook.Person // see Placement
 }
 
@@ -63,7 +66,6 @@ const maxNamesakeOptions = 8
 type search struct {
 	*comparison
 	Match
-	hadRow bool
 	own    []int // the old rows that are or may be the student's
 	named  []int // the new rows with the owner's name, or with the one that the student entered
 	direct int   // the new row with the identifier that the student entered

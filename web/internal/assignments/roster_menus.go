@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"raftplayground/internal/homework/assignment"
@@ -74,11 +75,19 @@ func (m *workMenu) apply(form url.Values) {
 		return
 	}
 	*m.match = m.proposal
-	for _, row := range append([]int{assignment.NoRow}, m.match.Options...) {
+	if chosen == "" {
+		m.change.Choose(m.match, assignment.NoRow)
+	}
+	for row := range m.change.People {
 		if chosen == m.valueOf(row) {
 			m.change.Choose(m.match, row)
 		}
 	}
+}
+
+// spareRows returns the rows to offer apart from the match's Options.
+func (m *workMenu) spareRows() []int {
+	return slices.DeleteFunc(slices.Clone(m.match.Spare), func(row int) bool { return slices.Contains(m.match.Options, row) })
 }
 
 // describe fills in the work's grade, and what says why it has a menu. reason is a text's key, or empty.
@@ -105,7 +114,7 @@ func (m *workMenu) describe(p *i18n.Printer, e *assignment.Entry, reason string)
 func (m *workMenu) mayBeMoved(now place) bool {
 	match := m.proposal
 	if match.Row == assignment.NoRow || len(match.Options) > 1 {
-		return len(match.Options) > 0
+		return len(match.Options)+len(match.Spare) > 0
 	}
 	isUnderOtherIdentifier := !m.change.People[match.Row].Has(match.Student.Identifier)
 	return match.IsDecided() || isUnderOtherIdentifier || len(now.row.StartedAs) > 0
@@ -139,11 +148,12 @@ func versionOf(shown any) string {
 
 // matchForm has the menus of the results page.
 type matchForm struct {
-	printer         *i18n.Printer
-	action          string
-	version         string // of the roster, because the menus name rows by identifiers that an upload can give to others
-	problem         string
-	waiting, others []*workMenu
+	printer *i18n.Printer
+	action  string
+	version string // of the roster, because the menus name rows by identifiers that an upload can give to others
+	problem string
+	// waiting has the work that needs a choice, and unlisted the rest of what counts for nobody.
+	waiting, unlisted, others []*workMenu
 }
 
 func newMatchForm(d ui.ResultsData) matchForm {
@@ -162,7 +172,11 @@ func newMatchForm(d ui.ResultsData) matchForm {
 		case m.proposal.NeedsChoice():
 			m.describe(d.Printer, now.entry, "")
 			form.waiting = append(form.waiting, m)
-		case m.mayBeMoved(now):
+		case !m.mayBeMoved(now):
+		case now.row.Unlisted:
+			m.describe(d.Printer, now.entry, "")
+			form.unlisted = append(form.unlisted, m)
+		default:
 			m.describe(d.Printer, now.entry, "")
 			form.others = append(form.others, m)
 		}
