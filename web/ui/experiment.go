@@ -12,9 +12,9 @@ const ExperimentHeight = 640
 // Experiment is an experiment's text in one language.
 type Experiment struct {
 	Name, Title, Question, Setup string
-	Path                         string // where the list of experiments links to
 	Paper                        bool   // it reproduces a figure of the Raft paper
 	Source                       Link   // of published data; may be empty
+	ListQuery                    string // what the list adds to its link, with the "?"; may be empty
 }
 
 // ExperimentsData is the data for ExperimentsPage.

@@ -82,9 +82,8 @@ func summaryOf(p *i18n.Printer, e *experiment.Experiment) ui.Experiment {
 	d := report.Describe(p, e)
 	summary := ui.Experiment{Name: e.Name, Title: d.Title, Question: d.Question, Setup: d.Setup, Paper: e.Paper}
 	// A link without "hide" shows every series, so it is the list that leaves the secondary one out.
-	summary.Path = "/experiments/" + e.Name
 	if series := e.SecondarySeries(); series != "" {
-		summary.Path += "?hide=" + series
+		summary.ListQuery = "?hide=" + series
 	}
 	if d.Source != nil {
 		summary.Source = ui.Link{Text: d.Source.Label, URL: d.Source.URL}
