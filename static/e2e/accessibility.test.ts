@@ -7,6 +7,7 @@ const test = suite();
 test("the sentence of the moment is spoken, until announcements are paused", async ({ still }) => {
   const v = await still({}, { panels: ["events"] });
   const { server } = await v.elect();
+  await v.stepAgain();
   const spoken = v.page.locator('[aria-live="polite"][data-testid="announced"]');
   const shown = v.page.locator("pg-narration .sentence");
   await shown.filter({ hasText: server }).waitFor();

@@ -135,7 +135,7 @@ test("Inspect opens Logs and one tab at a time, and a link's panels open togethe
   assert.deepEqual(await openPanels(linked), ["events", "state", "rules"]);
 });
 
-test("opening the timeline leaves the story on the card", async ({ still }) => {
+test("opening the timeline or Inspect leaves the story on the card", async ({ still }) => {
   const v = await still(laptop);
   const { server } = await v.elect();
   await v.act({ do: "crash", server });
@@ -144,6 +144,10 @@ test("opening the timeline leaves the story on the card", async ({ still }) => {
   await v.open("timeline");
   await v.page.locator("pg-spacetime canvas").first().waitFor();
   assert.equal(await v.page.locator("pg-narration").innerText(), told);
+  await v.open("events");
+  await v.page.locator("pg-events li").first().waitFor();
+  assert.equal(await v.page.locator("pg-narration [data-captioned]").count(), 0);
+  await v.page.locator("pg-narration .point").waitFor();
   await v.step();
   await v.page.locator("pg-narration [data-captioned]").waitFor();
 });

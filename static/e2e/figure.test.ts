@@ -33,6 +33,7 @@ test(`the rule that fired is lit, with its numbers, also at an earlier moment`, 
   await rules(v).first().waitFor();
   assert.ok((await rules(v).count()) > 60);
   const { server } = await v.elect();
+  await v.stepAgain();
   await shines(v, "majorityWins");
   await v.page.locator("pg-figure h3").filter({ hasText: words("ui.figure.state", { server }) }).waitFor();
   const others = v.page.locator("pg-figure li[data-also]");
@@ -60,6 +61,7 @@ test("the figure fits a phone", async ({ still }) => {
   await v.act({ do: "break", rule: "heardLeader" });
   await v.elect();
   await (await v.inBar('[data-opens="rules"]')).tap();
+  await v.stepAgain();
   await shines(v, "majorityWins");
   const [page, window, hidden] = await v.page.evaluate(() => {
     const box = document.querySelector("pg-figure .scroll");

@@ -52,6 +52,7 @@ test("switching the language keeps a moment of the past that only this page look
   assert.notEqual(told, words("ui.narration.start", {}, "zh"));
   assert.match(told, /\p{Script=Han}/u);
   await v.page.goto(`${v.page.url().replace(/[?#].*/, "")}?lang=zh&panels=events`);
+  await v.page.locator("pg-events li").filter({ hasText: `${server} 当选任期 1` }).locator("[data-row]").click();
   await v.page.locator("pg-narration .sentence").filter({ hasText: `${server} 当选任期 1 的领导者（leader）：得票 3/5` }).waitFor();
 });
 

@@ -79,7 +79,7 @@ test("a printed moment is a figure: time, ring, sentence and filled logs on one 
   for (const depth of ["with the logs open", "with the logs closed"]) {
     if (depth.endsWith("closed")) await v.page.locator('[data-closes="logs"]').click();
     await v.page.emulateMedia({ media: "print" });
-    for (const part of [".clock", "pg-ring svg.ring", "pg-narration .sentence", ".log-table"]) await v.page.locator(part).waitFor();
+    for (const part of [".clock", "pg-ring svg.ring", "pg-narration .point", ".log-table"]) await v.page.locator(part).waitFor();
     assert.equal(await v.page.locator("button:visible, a:visible, input:visible, select:visible, summary:visible").count(), 0, depth);
     const [sheet, ring] = await v.page.evaluate(() => [".stage", ".cluster-picture"].map((part) => document.querySelector(part)?.getBoundingClientRect().width));
     assert.equal(ring, sheet, `the picture is centered on the sheet (${depth})`);

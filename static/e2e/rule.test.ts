@@ -33,6 +33,7 @@ async function says(v: Visit, rule: string): Promise<void> {
 test(`the sentence of the moment leads to its rule, and from there to where it fired`, async ({ still }) => {
   const v = await still({}, { panels: ["events"] });
   await v.elect();
+  await v.stepAgain();
   await told(v).filter({ hasText: words("rule.majorityWins.name") }).waitFor();
   await v.page.locator("pg-narration", { hasText: "§" }).waitFor();
   await told(v).press("Enter");
@@ -114,6 +115,7 @@ test("without an answer about its code a rule has the rest of its page", async (
   v.watch.expect(/Failed to load resource/);
   await v.page.route("**/code/*", async (route) => route.abort());
   await v.elect();
+  await v.stepAgain();
   await told(v).click();
   await part(v, "code").filter({ hasText: words("ui.dialog.notLoaded") }).waitFor();
   assert.equal(await fired(v).count(), 1);

@@ -5,20 +5,27 @@ import { commandsOf, type Intent } from "../commands/intent";
 import { changesCluster } from "../commands/obstacles";
 
 export class EventFocus {
-  /** Whether the visitor has stepped or pointed at a moment since they last played, acted or opened the timeline. */
+  /** Whether the visitor has stepped or pointed at a moment since they last played, acted or opened a panel. */
   #hasPicked = false;
 
-  notice(intent: Intent): void {
+  /** `panels` are those that are open before the intent. */
+  notice(intent: Intent, panels: readonly Panel[]): void {
     const commands = commandsOf(intent);
-    const opensTimeline = intent.kind === "panel" && intent.panel === "timeline";
-    const goesOn = commands.some((command) => command.do === "play" || changesCluster(command));
+    // With such a panel open, another tab is another view of the same event.
+    const opensPanel = intent.kind === "panel" && (intent.panel === "timeline" || !panels.some(showsEvents));
+    // A rule's switch is reached from the event's caption, and the focus returns there.
+    const actions = commands.filter((command) => command.do !== "break" && command.do !== "mend");
+    const goesOn = actions.some((command) => command.do === "play" || changesCluster(command));
     const steps = commands.some((command) => ["step", "stepBack", "jump"].includes(command.do));
-    if (opensTimeline || goesOn) this.#hasPicked = false;
+    if (opensPanel || goesOn) this.#hasPicked = false;
     else if (steps || ["look", "back", "jump", "contradiction"].includes(intent.kind)) this.#hasPicked = true;
   }
 
-  /** Events, State and Rules are about one event anyway. The timeline shows the whole run. */
   isOnEvent(panels: readonly Panel[]): boolean {
-    return panels.some(isTabbed) || (this.#hasPicked && panels.includes("timeline"));
+    return this.#hasPicked && panels.some(showsEvents);
   }
+}
+
+function showsEvents(panel: Panel): boolean {
+  return panel === "timeline" || isTabbed(panel);
 }

@@ -95,7 +95,7 @@ export function faultsIn(then: Moment): readonly RegExp[] {
   return [...looks.map((look) => new RegExp(look)), ...(cutsIn(then).length > 0 ? [/cut|partition/] : [])];
 }
 
-/** The bottom row. A request is drawn where it ended, or where it began if it is still waiting. */
+/** The bottom row. `at` is when a request ended, or when it began if it is still waiting. */
 export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label> {
   const isMismatch = (one: WriteFacts): boolean => facts.applied(one)?.reason === "mismatch";
   const losses = (one: WriteFacts): readonly Micros[] =>
