@@ -110,7 +110,8 @@ function faultsIn(phase: Phase | undefined, { t }: Translator): readonly Fault[]
     const count = t("ui.track.count", { n: length, all: phase.servers.length });
     // Readers compare a count with a majority, which only voters are part of.
     const counted = length > 1 && phase.areAllVoters ? t(`ui.track.${state}`, { servers: count }) : short;
-    return [{ name: t(`ui.track.${kind}`, { servers }), short, counted, bare: t(`ui.track.${state}.bare`) }];
+    const bare = t(kind === "crashed" ? "ui.track.down.bare" : "ui.track.frozen.bare");
+    return [{ name: t(`ui.track.${kind}`, { servers }), short, counted, bare }];
   };
   const faults = [...stopped("crashed"), ...stopped("frozen")];
   if (phase.cuts.length === 0) return faults;
@@ -157,8 +158,8 @@ export function requestName({ text, outcome }: Request, { t }: Translator): Name
 }
 
 /** The line from a request's sending to its name. Only the tip names it. */
-export function waitName(request: Request, { t, ms }: Translator): Named {
-  const time = ms((request.outcome ?? request).at - request.at);
+export function waitName(request: Request, now: Micros, { t, ms }: Translator): Named {
+  const time = ms((request.outcome?.at ?? now) - request.at);
   return { look: `wait to-${requestLook(request)}`, names: [t("ui.track.waited", { what: request.text, time })] };
 }
 

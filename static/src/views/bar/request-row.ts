@@ -38,64 +38,59 @@ type Label = {
 type Slot = { readonly lane: number; readonly from: number; readonly left: number; readonly to: number };
 
 export function requestRow(summary: Summary, frame: Frame, writer: Writer): Piece[] {
-  const row = new Row(summary.stretches, frame, writer);
   // Lost writes are named first, then those that waited. Among equals, the latest comes first.
   const rank = (label: Label): number => (isLost(label) ? 2 : Number(label.hasWaited));
-  const byRank = labelsOf(summary, frame)
-    .reverse()
-    .sort((a, b) => rank(b) - rank(a));
-  const labels = byRank.flatMap((label) => {
-    row.addName(label);
-    if (row.has(label) || label.requests.length === 1) return label;
-    const singles = label.requests.map((one): Label => ({ ...label, requests: [one], x: frame.x(endOf(one)) }));
-    for (const single of singles) row.addName(single);
-    return singles;
-  });
-  for (const label of labels) row.addLine(label);
-  // A line may have taken its name to another lane, and left room.
-  for (const label of labels.filter(({ hasWaited }) => !hasWaited)) row.addName(label);
-  labels.sort((a, b) => a.x - b.x);
+  const labels = labelsOf(summary, frame).reverse();
+  labels.sort((a, b) => rank(b) - rank(a));
+  const rowWith = (reserved: readonly Label[]): Row => {
+    const row = new Row(summary.stretches, frame, writer);
+    row.fill(labels, reserved);
+    return row;
+  };
+  // Lines get their room first, as long as every request still gets its name.
+  const waited = labels.filter(({ hasWaited }) => hasWaited);
+  let row = rowWith(waited);
+  if (waited.length > 0 && row.unnamed.length > 0) row = rowWith([]);
   const gaps = lastOfEachPixel(summary.gaps, ({ at }) => frame.x(at)).map((gap) => row.addGap(gap));
-  const unnamed = labels.filter((label) => !row.has(label)).flatMap(({ requests }) => requests);
-  return [...gaps, ...labels.flatMap((label) => row.piecesOf(label)), ...dotsOf(unnamed, frame, writer)];
+  return [...gaps, ...row.pieces(), ...dotsOf(row.unnamed, frame, writer)];
 }
 
 /** In the order in which they ended. */
-function labelsOf({ requests, stretches }: Summary, { x }: Frame): Label[] {
+function labelsOf({ requests, stretches }: Summary, { x, now }: Frame): Label[] {
   const labels: Label[] = [];
   let stretch = 0;
-  for (const request of [...requests].sort((a, b) => endOf(a) - endOf(b))) {
-    const end = endOf(request);
+  for (const request of [...requests].sort((a, b) => endOf(a, now) - endOf(b, now))) {
+    const end = endOf(request, now);
     while ((stretches[stretch + 1]?.at ?? Infinity) <= end) stretch++;
     const hasWaited = end - request.at >= longWait || request.at < (stretches[stretch]?.at ?? 0);
     const label: Label = { requests: [request], x: x(end), stretch, hasWaited };
     const last = labels.at(-1);
-    if (last && sharesLine(last, label)) last.requests.push(request);
+    if (last && sharesLine(last, label, now)) last.requests.push(request);
     else labels.push(label);
   }
   return labels;
 }
 
-function sharesLine(first: Label, next: Label): boolean {
+function sharesLine(first: Label, next: Label, now: Micros): boolean {
   const [[a], [b]] = [first.requests, next.requests];
-  const waitedTogether = first.hasWaited && next.hasWaited && b.at < endOf(a);
+  const waitedTogether = first.hasWaited && next.hasWaited && b.at < endOf(a, now);
   const endAlike = a.outcome?.kind === b.outcome?.kind && first.stretch === next.stretch;
   return waitedTogether && endAlike;
 }
 
-/** A request that is still waiting is marked where it was sent. */
-function endOf({ at, outcome }: Request): Micros {
-  return outcome?.at ?? at;
+/** A request that is still waiting is marked where the run has got to. */
+function endOf({ outcome }: Request, now: Micros): Micros {
+  return outcome?.at ?? now;
 }
 
 function isLost({ requests: [first] }: Label): boolean {
   return requestLook(first) === "overwritten";
 }
 
-function dotsOf(requests: readonly Request[], { x }: Frame, { words }: Writer): Piece[] {
+function dotsOf(requests: readonly Request[], { x, now }: Frame, { words }: Writer): Piece[] {
   const dots = new Map<string, Piece & { readonly requests: Request[] }>();
   for (const request of requests) {
-    const left = x(endOf(request));
+    const left = x(endOf(request, now));
     const key = requestLook(request) + Math.floor(left / dotPitch);
     const dot = dots.get(key) ?? { ...point(requestName(request, words), left), text: "", requests: [] };
     dot.requests.push(request);
@@ -106,6 +101,8 @@ function dotsOf(requests: readonly Request[], { x }: Frame, { words }: Writer): 
 
 /** The lanes, as they fill up. */
 class Row {
+  readonly unnamed: Request[] = [];
+  readonly #named: Label[] = [];
   readonly #slots = new Map<Label | Gap, Slot>();
   readonly #stretches: readonly Stretch[];
   readonly #frame: Frame;
@@ -117,13 +114,31 @@ class Row {
     this.#writer = writer;
   }
 
-  has(label: Label): boolean {
-    return this.#slots.has(label);
+  /** Takes the labels by their rank. The `reserved` ones come before all others, each with its line. */
+  fill(labels: readonly Label[], reserved: readonly Label[]): void {
+    const lanes = Array.from({ length: this.#frame.lanes }, (_, lane) => lane);
+    // Most names have no line, and belong in the highest lane.
+    for (const label of reserved) this.#addLine(label, [...lanes].reverse());
+    for (const label of labels) this.#add(label, lanes);
+    // What can move up, or get its line after all, does.
+    for (const label of this.#named) {
+      if (label.hasWaited) this.#addLine(label, lanes);
+      else this.#addName(label, lanes);
+    }
   }
 
-  /** Finds room for the short form of a name, in the highest lane that has any. */
-  addName(label: Label): void {
-    for (let lane = 0; lane < this.#frame.lanes; lane++) {
+  /** If a list doesn't fit, its requests may still fit one by one. */
+  #add(label: Label, lanes: readonly number[]): void {
+    const { x, now } = this.#frame;
+    if (!this.#slots.has(label)) this.#addName(label, lanes);
+    if (this.#slots.has(label)) this.#named.push(label);
+    else if (label.requests.length === 1) this.unnamed.push(...label.requests);
+    else for (const one of label.requests) this.#add({ ...label, requests: [one], x: x(endOf(one, now)) }, lanes);
+  }
+
+  /** Puts the short form of a name in the first of the lanes that has room. */
+  #addName(label: Label, lanes: readonly number[]): void {
+    for (const lane of lanes) {
       const slot = this.#slotIn(lane, label);
       if (slot === undefined) continue;
       this.#slots.set(label, slot);
@@ -131,11 +146,10 @@ class Row {
     }
   }
 
-  /** A line that would pass another name takes its own name to a free lane. If there is none, it's left out. */
-  addLine(label: Label): void {
-    if (!label.hasWaited || !this.has(label)) return;
+  /** Puts a name in the first of the lanes that also has room for its whole line. */
+  #addLine(label: Label, lanes: readonly number[]): void {
     const from = this.#frame.x(Math.min(...label.requests.map(({ at }) => at)));
-    for (let lane = 0; lane < this.#frame.lanes; lane++) {
+    for (const lane of lanes) {
       const slot = this.#slotIn(lane, label);
       if (slot === undefined || slot.left - close - from < shortestLine) continue;
       if (this.#roomAround(lane, label.x, label).from > from) continue;
@@ -157,8 +171,12 @@ class Row {
     return { ...named, left, right: x(gap.until), lane, text: fits ? name : "" };
   }
 
+  pieces(): Piece[] {
+    return this.#named.sort((a, b) => a.x - b.x).flatMap((label) => this.#piecesOf(label));
+  }
+
   /** A label's line and names. A name is spelled out if the rest of the lane leaves room for that. */
-  piecesOf(label: Label): Piece[] {
+  #piecesOf(label: Label): Piece[] {
     const slot = this.#slots.get(label);
     if (slot === undefined) return [];
     const { words, widthOf } = this.#writer;
@@ -175,7 +193,14 @@ class Row {
       const sent = this.#frame.x(request.at);
       const text = texts[i] ?? "";
       if (slot.from < slot.left && sent < lineEnd) {
-        lines.push({ ...waitName(request, words), left: sent, right: lineEnd, text: "", lane, requests: [request] });
+        lines.push({
+          ...waitName(request, this.#frame.now, words),
+          left: sent,
+          right: lineEnd,
+          text: "",
+          lane,
+          requests: [request],
+        });
       }
       names.push({ ...point(requestName(request, words), left), text, lane, requests: [request] });
       left += widthOf(text) + close;
@@ -185,19 +210,29 @@ class Row {
 
   /**
    * A name may move left for as long as it covers its instant. It stays out of an earlier stretch, where a check mark
-   * would credit the wrong leader, and if it can, out of a later one. A lost write credits nobody, and may move further.
+   * would credit the wrong leader, and if it can, out of a later one and ahead of later names.
    */
   #slotIn(lane: number, label: Label): Slot | undefined {
     const { x } = this.#frame;
     const width = this.#widthOf(this.#texts(label, "short"));
     const room = this.#roomAround(lane, label.x, label);
     const [own, next] = [this.#stretches[label.stretch], this.#stretches[label.stretch + 1]];
-    const stretchStart = own && !isLost(label) ? x(own.at) : 0;
+    const stretchStart = own && requestLook(label.requests[0]) === "done" ? x(own.at) : 0;
     const earliest = Math.max(room.from, label.x - width - apart, stretchStart);
     const latest = Math.min(label.x, room.to - width);
     if (earliest > latest) return undefined;
-    const left = Math.max(earliest, Math.min(latest, next ? x(next.at) - width : Infinity));
+    const inStretch = next ? x(next.at) - width : Infinity;
+    const left = Math.max(earliest, Math.min(latest, inStretch, this.#firstAfter(label) - apart));
     return { lane, from: left, left, to: left + width };
+  }
+
+  /** Where the names of the requests that ended later begin. */
+  #firstAfter(label: Label): number {
+    let first = Infinity;
+    for (const [other, { left }] of this.#slots) {
+      if ("x" in other && other.x > label.x) first = Math.min(first, left);
+    }
+    return first;
   }
 
   /** The free part of a lane between the slots that start before `x` and the others. */
