@@ -31,7 +31,7 @@ export function usualSituation(panels: readonly Panel[]): Situation {
   const table = panels.includes("logs") ? { lines: 1, small: 0, large: 0 } : undefined;
   return {
     width: innerWidth,
-    height: innerHeight - 108,
+    height: innerHeight - 114,
     panels,
     inspected: inInspector(panels),
     servers: 5,
