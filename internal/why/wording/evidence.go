@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/cause"
 	"raftplayground/internal/why/critical"
@@ -52,7 +53,10 @@ func (r *recorder) showsEffect(x *faults.Suspect) bool {
 	case "down", "frozen", "cut", "loss": // a violation involves no wait that an outage could show up in
 		return r.s.Unsafe || r.keptServerAway(x)
 	case "timing", "equal", "narrow":
-		return r.comparesTimes() || x.Reason != "heartbeat" && r.prolongedVacancy(x)
+		if x.Reason == "heartbeat" {
+			return r.comparesTimes() || r.awaitsHeartbeat()
+		}
+		return r.comparesTimes() || r.prolongedVacancy(x)
 	case "slow":
 		return r.comparesTimes()
 	case "sessions":
@@ -115,6 +119,16 @@ func (r *recorder) keptServerAway(x *faults.Suspect) bool {
 // comparesTimes reports whether the deciding fact sets the timers against each other, or against the network's delay.
 func (r *recorder) comparesTimes() bool {
 	return r.a.Principle != nil && r.a.Principle.Code == "principle" && r.a.Principle.Reason != "silence"
+}
+
+// awaitsHeartbeat reports whether a lagging follower has the committed entries, and only waits to hear that they are committed.
+func (r *recorder) awaitsHeartbeat() bool {
+	leader := r.Leading()
+	if !r.isAbout("lagging") || r.s.Outcome.At != 0 || leader == nil {
+		return false
+	}
+	follower := r.Server(r.s.Outcome.Server)
+	return clusterfacts.Follows(r.Cluster, follower.ID, leader.ID) && follower.LastIndex() >= leader.CommitIndex
 }
 
 // prolongedVacancy reports whether long election timeouts have kept the cluster without a leader for longer than usual ones would.

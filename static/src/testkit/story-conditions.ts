@@ -209,6 +209,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const stepDowns = (): EventOf<"role">[] =>
     since(changed(), "role", { from: "leader" }).filter(({ reason = "" }) => /^higher|noQuorum/.test(reason));
   const losses = (seq: number, fields = {}): EventOf<"lost">[] => since(seq, "lost", { reason: "loss", ...fields });
+  /** A candidate whose timer runs out has lost its election. */
+  const endsCampaign = (fired: EventOf<"timerFired">): boolean => {
+    const roles = since(0, "role", { server: fired.server }).filter(({ seq }) => seq < fired.seq);
+    return /candidate/i.test(roles.at(-1)?.to ?? "");
+  };
   const failedRuns = (): EventOf<"role">[] => since(lastWin().seq, "role").filter(({ to }) => /candidate/i.test(to));
   const spread = (): number => timing().electionTimeout[1] - timing().electionTimeout[0];
   const timedOutOnLeader = (): EventOf<"timerFired">[] =>
@@ -477,8 +482,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
           run.moments.find((then) => then.writes?.[id - 1]?.Index)?.at === invoked + (claim.took ?? 0),
       ),
     noWinner: () =>
-      isOut() &&
-      since(since(0, "role", { to: "leader" }).at(-1)?.seq ?? 0, "timerFired", { timer: "election" }).length >= 3,
+      isOut() && since(lastWin().seq, "timerFired", { timer: "election" }).filter(endsCampaign).length > 1,
     unseated: () =>
       claim.server !== claim.leader &&
       claim.result === now.leader &&
