@@ -174,8 +174,12 @@ for (const lang of ["en", "zh"]) {
     const viewport = { width: 344, height: 640 };
     const { page } = await visit(new URL(`/intro?lang=${lang}`, program.url).href, { ...calm, viewport });
     assert.equal(await page.locator("iframe").count(), 9);
-    // Printing doesn't wait for a lazy frame, so even the last figure must have its stills before the reader scrolls.
-    await page.frameLocator("iframe").last().locator("#still li").first().waitFor({ state: "attached" });
+    // Printing doesn't wait, so even the last figure must have the player's captions before the reader scrolls.
+    const last = page.frameLocator("iframe").last();
+    await last.locator("#player figcaption p").first().waitFor({ state: "attached" });
+    const captionsIn = async (selector: string) =>
+      (await last.locator(selector).allTextContents()).map((text) => text.replace(/\s/g, ""));
+    assert.deepEqual(await captionsIn("#still figcaption > span"), await captionsIn("#player figcaption p"));
     for (let i = 0; i < 9; i++) {
       const height = Number(await page.locator("iframe").nth(i).getAttribute("height"));
       const story = await frameIn(page, i);
