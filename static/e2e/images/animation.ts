@@ -1,4 +1,4 @@
-// Records the tour's first three moves as a GIF for the README.
+// Records the tour as a GIF for the README.
 
 import { execFileSync } from "node:child_process";
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
@@ -7,23 +7,38 @@ import { join } from "node:path";
 import type { State } from "../support/stream";
 import { open, type Studio } from "./studio";
 
-const maxBytes = 1_500_000;
+const maxBytes = 800_000;
 /** The cluster time between two frames, in µs. With more frames, ImageMagick exceeds Debian's memory limit. */
-const [busyStep, quietStep] = [1_500, 10_000];
+const [busyStep, quietStep] = [5_000, 40_000];
+
+/** To keep the file small, only some moves are animated. The others cut to their result. */
+const moves = [
+  { title: "is the leader", isAnimated: true },
+  { title: "is committed", isAnimated: true },
+  { title: "took over", isAnimated: false },
+  { title: "A majority is enough", isAnimated: false },
+  { title: "follows the new leader", isAnimated: false },
+  { title: "Two servers think they lead", isAnimated: true },
+  { title: "can't commit", isAnimated: false },
+  { title: "commits x = 4", isAnimated: false },
+  { title: "x = 4 survives", isAnimated: true },
+] as const;
+
+/** A viewer that doesn't animate shows only the first frame, so the GIF starts with a copy of this move's result. */
+const poster = "commits x = 4";
 
 /** GIFs measure `delay` in hundredths of a second. */
 type Frame = { readonly png: Buffer; readonly delay: number };
 
 export async function recordPlayground(studio: Studio): Promise<void> {
-  const page = await open(studio, studio.program.url, { viewport: { width: 1040, height: 660 } });
+  const page = await open(studio, studio.program.url, { viewport: { width: 1280, height: 680 } });
   const frames: Frame[] = [];
-  const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 350 });
   const send = (data: object): Promise<unknown> => page.request.post(`${page.url()}/do`, { data });
   const state = async (): Promise<State> => (await (await page.request.get(`${page.url()}/state`)).json()).state;
   // Seeking from frame to frame gives the same animation on a slow machine.
-  const filmUntil = async (selector: string): Promise<void> => {
+  const filmUntil = async (selector: string, isAnimated: boolean): Promise<void> => {
     while ((await page.locator(selector).count()) === 0) {
-      frames.push({ png: await page.screenshot(), delay: 14 });
+      if (isAnimated) frames.push({ png: await page.screenshot(), delay: 20 });
       const { now, messages } = await state();
       const isElection = (await page.locator('pg-ring [data-role="candidate"]').count()) > 0;
       await send({ do: "seek", at: now + (isElection || messages.length > 0 ? busyStep : quietStep) });
@@ -33,14 +48,17 @@ export async function recordPlayground(studio: Studio): Promise<void> {
 
   await page.locator('html[data-connection="open"]').waitFor();
   await send({ do: "speed", x: 0.001 });
-  await rest();
-  for (const title of ["is the leader", "is committed", "took over"]) {
-    await page.locator("pg-tour .main").click();
+  for (const { title, isAnimated } of moves) {
+    const isQuestion = title === "x = 4 survives";
+    await page.locator("pg-tour .main", isQuestion ? { hasText: "x = 4" } : {}).click();
     await page.locator('pg-tour:not([data-busy]) [data-kind="move"]').waitFor();
-    await filmUntil(`pg-tour h2:has-text("${title}")`);
+    await filmUntil(`pg-tour h2:has-text("${title}")`, isAnimated);
     await send({ do: "seek", at: (await state()).now + 105_000 }); // every server has caught up
+    await page.mouse.move(0, 0);
     await page.waitForTimeout(900);
-    await rest();
+    const result = { png: await page.screenshot(), delay: 300 };
+    frames.push(result);
+    if (title === poster) frames.unshift(result);
   }
   await page.close();
   await writeGif(frames, `${studio.folder}/playground.gif`);
@@ -55,7 +73,11 @@ async function writeGif(frames: readonly Frame[], file: string): Promise<void> {
       await writeFile(name, png);
       inputs.push("-delay", String(delay), name);
     }
-    execFileSync("convert", [...inputs, "-loop", "0", "+dither", "+remap", "-layers", "Optimize", file]);
+    // A small palette from a sample of the frames saves a fifth of the size.
+    const palette = join(folder, "palette.png");
+    const sample = frames.flatMap((_, i) => (i % 5 === 0 ? join(folder, `${i}.png`) : []));
+    execFileSync("convert", [...sample, "-append", "+dither", "-colors", "72", "-unique-colors", palette]);
+    execFileSync("convert", [...inputs, "-loop", "0", "+dither", "-remap", palette, "-layers", "Optimize", file]);
   } finally {
     await rm(folder, { recursive: true });
   }
