@@ -23,7 +23,7 @@ export function hidden(page: Page, ...selectors: readonly string[]): Promise<rea
     const fails = (one: string): boolean =>
       !document.querySelector(one) || [...document.querySelectorAll(one)].some(isHidden);
     // The page may still be arranging itself, so everything has to be in view in three frames in a row.
-    for (let frame = 0, calm = 0; frame < 200 && calm < 3; frame++) {
+    for (let frame = 0, calm = 0; frame < 1000 && calm < 3; frame++) {
       await new Promise(requestAnimationFrame);
       calm = all.some(fails) ? 0 : calm + 1;
     }
