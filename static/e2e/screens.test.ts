@@ -122,7 +122,8 @@ test("Undo stays in place for a second click, and the way back leads to the run 
 
     await v.press("4", "k");
     await v.server("S4", '[data-status="crashed"]').waitFor();
-    await undo.click();
+    // The button learns the action's name a moment after the ring shows it.
+    await v.page.locator('[data-testid="undo"][title*="S4"]').click();
     await v.page.getByText("Undone: S4 crashed.").waitFor();
     await v.button("ui.undo.previous").click();
     await v.server("S4", '[data-status="crashed"]').waitFor();
