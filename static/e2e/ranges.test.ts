@@ -28,7 +28,7 @@ async function openStep(page: Page, step: number, text: string): Promise<void> {
 
 test("the cluster's menu, the course and a lesson lead to the page", async ({ program, still }) => {
   const { page } = await still();
-  await page.locator("[data-settings]").click();
+  await page.locator("[data-settings]:visible").click();
   await page.getByRole("menuitem", { name: words("ui.setup.ranges") }).click();
   await says(page, "3 of 9 servers do all the work");
   for (const path of ["/lessons", "/lessons/relatives#text"]) {
