@@ -31,7 +31,6 @@ func TestTraceExplainsServerLogs(t *testing.T) {
 		"infra1 → infra2, term 3, after about 900 ms without a leader\n",
 		"\nThe logs show 6 leader changes. These logs don't show how long there was no leader in total. " +
 			"The logs end with infra3 as the leader. In one of the changes: A disk sync",
-		"Warnings that this report doesn't interpret (",
 	} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("the report lacks %q:\n%s", want, got.stdout)
@@ -39,6 +38,10 @@ func TestTraceExplainsServerLogs(t *testing.T) {
 	}
 	if !strings.HasPrefix(got.stdout, "etcd cluster") || strings.Contains(got.stdout, "ui.trace") {
 		t.Errorf("the report has something other than sentences:\n%s", got.stdout)
+	}
+	consul := playground(t, nil, "trace", "-check", sampleLogs+"consul-text").stdout
+	if !strings.Contains(consul, "\nWarnings that this report doesn't interpret (") {
+		t.Errorf("the report doesn't set uninterpreted warnings apart:\n%s", consul)
 	}
 	playground(t, nil, "trace", files[0], "-check").want(t, exitUnusable, "put options before the files")
 }

@@ -62,10 +62,11 @@ test("other pages know the class until it is over", (t) => {
   ]);
 });
 
-test("there is no private link without the key", () => {
+test("there is no private link without the key", (t) => {
   const key = "a".repeat(26);
   const document = { cookie: "" };
   Object.assign(globalThis, { document });
+  t.after(() => Reflect.deleteProperty(globalThis, "document"));
   assert.equal(privatePath("/teach/abcdef"), undefined);
   assert.equal(privatePath(`/teach/${key}`), `/teach/${key}`);
   document.cookie = `playground_teaches=${key}`;
