@@ -13,7 +13,9 @@ test("five tabs fit a phone of 312 px, and the site's name is whole or left out 
   const { page } = v;
   for (const width of [1024, 960, 900, 825, 700, 600, 540, 480, 430, 360]) {
     await page.setViewportSize({ width, height: 800 });
-    const fits = await page.locator(".bar b").evaluate((name) => {
+    const fits = await page.locator(".bar b").evaluate(async (name) => {
+      // The stage is rearranged in the frame after a resize, and is too wide until then.
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
       return name.scrollWidth <= name.clientWidth + 1 && document.documentElement.scrollWidth <= innerWidth;
     });
     assert.ok(fits, `the name doesn't fit a window ${width} px wide`);
