@@ -32,6 +32,11 @@ function browser(t: TestContext, records: Records): void {
     document: { documentElement: { dataset: {} }, body: { style: {} } },
     localStorage: Object.setPrototypeOf(stored, methods),
   });
+  t.after(() => {
+    // Other files share this process.
+    for (const name of ["document", "localStorage", "location", "parent", "window"])
+      Reflect.deleteProperty(globalThis, name);
+  });
   t.mock.method(globalThis, "fetch", async (_: string, { body }: RequestInit) => {
     const { code } = JSON.parse(String(body));
     const record = records[code];

@@ -22,6 +22,7 @@ function browser(t: TestContext, answer: (upload: Upload) => Answer | Promise<An
     document: { documentElement: { dataset: {} } },
     localStorage: { getItem: (key: string) => stored.get(key) ?? null, setItem: stored.set.bind(stored) },
   });
+  t.after(() => Reflect.deleteProperty(globalThis, "document")); // other files share this process
   t.mock.timers.enable({ apis: ["setTimeout"] });
   t.mock.method(globalThis, "fetch", async (_: string, { body }: RequestInit) => {
     const upload: Upload = JSON.parse(String(body));
