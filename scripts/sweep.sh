@@ -18,7 +18,8 @@ main() {
     try scripts/node.sh test e2e "$ONLY"
   else
     for folder in $(git grep -l 'testkit/sweep"' -- '*_test.go' | sed 's|/[^/]*$||' | sort -u); do
-      try go -C "$folder" test -count=1 -timeout=2h -vet=off
+      # The server warns about these variables, which only the browser tests read.
+      try env -u PLAYGROUND_PROGRAM -u PLAYGROUND_RACED go -C "$folder" test -count=1 -timeout=2h -vet=off
     done
     for file in $(git grep -l 'testkit/sweep"' -- 'static/src/*.test.ts' | sed 's|.*/||' | sort -u); do
       try scripts/node.sh test src "${file%.test.ts}"
