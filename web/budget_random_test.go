@@ -275,6 +275,12 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 			t.Logf("%v of CPU time", cpuTime()-began)
 		})
 	}
+	t.Run("thousands of partitions", func(t *testing.T) {
+		const seed = 46915835
+		site := homework{site: newSite(t, limits, Options{Lessons: library})}
+		v := &visitor{site, rand.New(rand.NewPCG(seed, 0)), seed, router, request{}, reached}
+		v.readSession()
+	})
 	if kinds < len(visitors) || t.Failed() {
 		return
 	}

@@ -6,7 +6,6 @@ import (
 
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/faults"
-	"raftplayground/internal/why/history"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -32,7 +31,7 @@ func (w *rewinder) offerPreVote(a *answer.Answer) {
 	}
 	from = max(from, l.Elected.At)
 	turnOn := []sim.Action{{Do: sim.DoConfigure, PreVote: new(true)}}
-	off := []*faults.Suspect{{Command: history.Initial, Undo: turnOn}}
+	off := []*faults.Suspect{faults.EndedBy(turnOn)}
 	q := &inquiry{rewinder: w, Symptom: &Symptom{from: from, Until: l.Ended.At, measure: countChanges(from, to)}}
 	w.workLimit = v.Work + lastTestWork
 	for variant := range replays {

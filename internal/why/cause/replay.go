@@ -145,7 +145,7 @@ func (r *rerun) branch() {
 	}
 	for _, s := range r.without {
 		if s.Command < r.next {
-			for _, undo := range s.Undo {
+			for _, undo := range s.Undo() {
 				undo.At = r.fork
 				r.give(undo)
 			}

@@ -93,7 +93,7 @@ func (l *suspectList) begin(p place, code string, f answer.Facts, undo ...sim.Ac
 	if l.event.Exists() {
 		f.Events = []answer.Citation{l.event}
 	}
-	s := &Suspect{Culprit: answer.Culprit{Code: code, Facts: f}, Command: l.command, place: p, Undo: undo}
+	s := &Suspect{Culprit: answer.Culprit{Code: code, Facts: f}, Command: l.command, place: p, undo: undo}
 	l.all = append(l.all, s)
 	l.open[p] = s
 	return s
@@ -161,7 +161,7 @@ func (l *suspectList) trackCuts(a *sim.Action) {
 		l.cuts[link[0]][link[1]] = true
 	}
 	if len(links) > 0 {
-		l.begin(place{"cut", a.From, a.To}, "cut", answer.Facts{Links: links}, healCommands(links)...)
+		l.begin(place{"cut", a.From, a.To}, "cut", answer.Facts{Links: links})
 	}
 }
 

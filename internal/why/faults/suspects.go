@@ -5,6 +5,7 @@ import (
 
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/critical"
+	"raftplayground/internal/why/history"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -17,8 +18,8 @@ type Suspect struct {
 	setting *setting // nil if the whole command is the suspect
 	place   place
 	Instant bool              // a single command that nothing ends
-	Undo    []sim.Action      // these end it
-	Reset   func(*sim.Config) // set instead of Undo if no command can change it
+	undo    []sim.Action      // see Undo
+	Reset   func(*sim.Config) // set instead of undo if no command can change it
 	parts   []*Suspect        // the suspects that Bundle replaced with this one
 }
 
@@ -26,6 +27,18 @@ type Suspect struct {
 type place struct {
 	name           string
 	server, target raft.NodeID
+}
+
+// EndedBy returns a suspect that was there from the start, and that these commands end.
+func EndedBy(undo []sim.Action) *Suspect { return &Suspect{Command: history.Initial, undo: undo} }
+
+// Undo returns the commands that end the suspect. A partition takes dozens, and a run can have thousands of partitions, so
+// those aren't stored.
+func (s *Suspect) Undo() []sim.Action {
+	if s.Code == "cut" {
+		return healCommands(s.Links)
+	}
+	return s.undo
 }
 
 // Lasts reports whether the suspect is still in force.
@@ -155,7 +168,7 @@ func Merged(suspects []*Suspect) []answer.Culprit {
 			c.Longest = max(c.Longest, s.Longest)
 		}
 		if s.Lasts() {
-			c.Remedies = append(c.Remedies, answer.Remedies(s.Undo)...)
+			c.Remedies = append(c.Remedies, answer.Remedies(s.Undo())...)
 		}
 	}
 	for i, first := range firsts {

@@ -27,10 +27,18 @@ func (r *recorder) markReplayOnly(record *answer.Record) {
 	if r.a.Replay == nil {
 		return
 	}
+	var behindEnds []*faults.Suspect
+	for _, i := range r.ended {
+		behindEnds = slices.Concat(behindEnds, cause.CommandBehind(r.View, i), r.outagesBehindEnd(i), r.forcedAfter(i))
+	}
+	isAtWork := func(x *faults.Suspect) bool {
+		isSame := func(other *faults.Suspect) bool { return other.Command == x.Command && other.Code == x.Code }
+		return slices.ContainsFunc(behindEnds, isSame) || r.showsEffect(x)
+	}
 	for i := range record.Faults {
 		c := &record.Faults[i]
 		isCause := slices.ContainsFunc(r.a.Causes, func(own answer.Culprit) bool { return own.Code == c.Code && overlap(&own.Facts, &c.Facts) })
-		isSeen := slices.ContainsFunc(r.suspects, func(x *faults.Suspect) bool { return states(c, x) && r.showsEffect(x) })
+		isSeen := slices.ContainsFunc(r.suspects, func(x *faults.Suspect) bool { return states(c, x) && isAtWork(x) })
 		c.ReplayOnly = isCause && !isSeen && !c.Explains && c.Reason != splitVotes && !r.hasTestedRepair(c)
 	}
 }
@@ -68,16 +76,14 @@ func (r *recorder) showsEffect(x *faults.Suspect) bool {
 	return false
 }
 
-// endedLeadership reports whether a suspect stopped a relevant leader, or is behind the election that ended its leadership.
+// endedLeadership reports whether a suspect stopped a relevant leader, or made the server that deposed it time out.
 func (r *recorder) endedLeadership(x *faults.Suspect) bool {
-	isSame := func(other *faults.Suspect) bool { return other.Command == x.Command && other.Code == x.Code }
 	return slices.ContainsFunc(r.ended, func(i int) bool {
 		l := &r.History.Leaders[i]
 		stoppedLeader := len(x.Links) == 0 && x.Isolates(l.Server) && x.At == l.Ended.At
 		lostHeartbeat := x.Code == "lossy" && l.Deposing.Missed.Reason == "loss"
 		timedOutEarly := x.Code == "hasty" && slices.Contains(x.Servers, l.Deposing.Server)
-		behind := slices.Concat(cause.CommandBehind(r.View, i), r.outagesBehindEnd(i), r.forcedAfter(i))
-		return stoppedLeader || lostHeartbeat || timedOutEarly || slices.ContainsFunc(behind, isSame)
+		return stoppedLeader || lostHeartbeat || timedOutEarly
 	})
 }
 
