@@ -123,6 +123,16 @@ func TestHeartbeatIsNotBlamedAfterACrash(t *testing.T) {
 	})
 }
 
+// With a preset's long election timeouts, a copy runs for longer than a reader would wait for a disk.
+func TestAdviceLeavesNoHungDisk(t *testing.T) {
+	s := newScenario(t, 4, 46915912, 0, systems.All()...)
+	s.play(func() {
+		for _, a := range s.ask() {
+			passes(t, s.Run, &a.Answer)
+		}
+	})
+}
+
 // One command changes two settings, and only one of them matters.
 func TestNetworkSettingsAreBlamedSingly(t *testing.T) {
 	for _, c := range []struct{ values, want, harmless string }{

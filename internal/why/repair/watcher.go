@@ -280,7 +280,8 @@ func (w *watcher) checkLeaders(c *sim.Cluster, changed bool, deadline raft.Micro
 			if !clusterfacts.Running(c, id) {
 				continue
 			}
-			if clusterfacts.CanCommit(c, id, r.conf, w.v.Horizon(w.Span)) || r.commits && w.isDrainingDiskQueue(c, id, r.conf) {
+			patience := min(w.v.Horizon(w.Span), hungQueue-1) // long election timeouts don't excuse a hung disk
+			if clusterfacts.CanCommit(c, id, r.conf, patience) || r.commits && w.isDrainingDiskQueue(c, id, r.conf) {
 				w.decide(Reached, id)
 			}
 		}
