@@ -60,8 +60,10 @@ export function isClearForWrite(state: State): boolean {
   const leader = workingLeader(state);
   if (leader === undefined) return false;
   const { latency, jitter } = state.network;
-  const untilHeartbeat = (leader.timers["heartbeat"]?.deadline ?? 0) - state.now;
-  if (untilHeartbeat >= latency && untilHeartbeat <= latency + 2 * jitter) return false;
+  const heartbeat = leader.timers["heartbeat"]?.deadline ?? 0;
+  // A state has the time of its last event, so the write may be sent at any time until the next event.
+  const latest = Math.min(heartbeat, ...state.messages.flatMap(({ arrives }) => arrives ?? []));
+  if (heartbeat - state.now >= latency && heartbeat - latest <= latency + 2 * jitter) return false;
   const followers = state.servers.filter((one) => one !== leader && connected(state, leader, one));
   return followers.every(({ server }) => leader.peers?.[server]?.matchIndex === lastIndex(leader));
 }
