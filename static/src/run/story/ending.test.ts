@@ -12,3 +12,10 @@ test("the point under a headline about one write isn't about another write", () 
     withPoint({ ...noPlot, lines }, end({ kind: "copying", requests: write(id) })).point?.kind;
   assert.deepEqual([point(3), point(2)], ["heal", "duplicate"]);
 });
+
+test("the point under a headline about a new leader is that leader's election", () => {
+  const lines = [{ kind: "steppedDown" } as Line, { kind: "won" } as Line];
+  const point = (result?: string): string | undefined =>
+    withPoint({ ...noPlot, lines }, end({ kind: "unseated", result })).point?.kind;
+  assert.deepEqual([point("S1"), point()], ["won", "steppedDown"]);
+});

@@ -65,6 +65,13 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   stillLed: ["stillLed"],
 };
 
+function decidingLine(plot: Plot, { kind, server, result }: Claim<Headline>): Line | undefined {
+  if (kind === "defeated") return setback(plot, server);
+  // This headline names the new leader, whose election is newer than the step-down.
+  if (kind === "unseated" && result !== undefined) return lineOf(plot, "steppedDown", "won", "wonJoint", "wonAgain");
+  return deciding[kind]?.map((one) => lineOf(plot, one)).find(Boolean);
+}
+
 /** The picture shows these anyway, so they are said only if there is nothing else to say. */
 const fillers: readonly Remark[] = ["stored", "waits"];
 
@@ -78,10 +85,7 @@ export type Pointed = Ending & { readonly point: Claim<Remark> | Line | undefine
 export function withPoint(plot: Plot, ending: Ending): Pointed {
   if (ending.brief) return { ...ending, point: ending.remarks[0] };
   const { headline } = ending;
-  const line =
-    headline.kind === "defeated"
-      ? setback(plot, headline.server)
-      : deciding[headline.kind]?.map((kind) => lineOf(plot, kind)).find(Boolean);
+  const line = decidingLine(plot, headline);
   const news = ending.remarks.filter(({ kind }) => !fillers.includes(kind));
   const yields: readonly Remark[] = headline.kind === "committed" ? ["down"] : surroundings;
   const remark = news.find(({ kind }) => !line || !yields.includes(kind));
