@@ -267,7 +267,9 @@ function canMerge(a: Line, b: Line): boolean {
 
 /** Adds a line about something that can repeat forever. It replaces the previous one, and counts them. */
 export function sayAgain(plot: Plot, line: Line): Plot {
-  const earlier = plot.lines.find(({ kind, server }) => kind === line.kind && server === line.server);
+  const earlier = plot.lines.find(
+    ({ kind, server, all }) => kind === line.kind && server === line.server && all === line.all,
+  );
   const lines = plot.lines.filter((one) => one !== earlier);
   return say({ ...plot, lines }, { ...line, times: (earlier?.times ?? 0) + 1 });
 }

@@ -63,7 +63,8 @@ export function followReplicas(plot: Plot, step: Step): Plot {
       const next = { ...plot, configIndex };
       if (isJoint({ voters: [], ...config })) return next;
       const all = config.voters.length;
-      return say(next, { kind: "members", servers: config.voters, have: Math.floor(all / 2) + 1, all, event });
+      // With a rule off, a committed change can be lost, and then committed again.
+      return sayAgain(next, { kind: "members", servers: config.voters, have: Math.floor(all / 2) + 1, all, event });
     }
     default:
       return plot;
