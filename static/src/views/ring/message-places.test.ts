@@ -6,7 +6,7 @@ import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { circle, depth } from "../stage/placement";
-import { boxOf, uncover, unsqueeze } from "../stage/settle";
+import { boxOf, settle, uncover, unsqueeze } from "../stage/settle";
 import { crack } from "./crack";
 import { type Point, routeOf, stage } from "./geometry";
 import { countOf } from "./message-label";
@@ -127,6 +127,17 @@ test("a paused rejection doesn't cover the vote request ahead of it", () => {
     const [a, b] = uncover(traffic(wide, messages, 60, true), wide, taken, paused).map((one) => boxOf(one, paused));
     assert.ok(a && b && depth(a, b) <= 6, to);
   }
+});
+
+test("a paused message steps off a blocked route instead of covering another", () => {
+  const [ahead, behind] = [request, { ...request, id: 2, sent: 20, arrives: 120 }];
+  const [first, second] = [ahead, behind].map((one) => traffic(wide, [one], 60, true));
+  const route = routeOf(wide, request.from, request.to) ?? assert.fail("no route");
+  // Only the middle of the route is free, and it has room for one and a half labels.
+  const room = 1.5 * boxOf(first?.[0] ?? assert.fail("no message"), paused).width;
+  const walls = [0, 1].map((end) => circle(route.at(end), (route.length - room) / 2));
+  const [a, b] = settle([...(first ?? []), ...(second ?? [])], wide, walls, paused).map((one) => boxOf(one, paused));
+  assert.ok(a && b && depth(a, b) <= 6);
 });
 
 test("a stack counts only messages of one kind as multiples", () => {

@@ -47,8 +47,13 @@ export function settle(
 /** Overlaps with obstacles are squared, because touching two servers is better than going under one. */
 function overlapCost(box: Box, obstacles: readonly Shape[], pills: readonly Box[]): number {
   const withObstacles = obstacles.reduce((sum, obstacle) => sum + (depth(box, obstacle) + 2) ** 2 - 4, 0);
-  const withPills = pills.reduce((sum, pill) => sum + depth(box, pill), 0);
+  const withPills = pills.reduce((sum, pill) => sum + pillCost(depth(box, pill)), 0);
   return withObstacles + withPills;
+}
+
+/** Hiding a letter of another pill is worse than stepping off the route. */
+function pillCost(overlap: number): number {
+  return overlap + Math.max(0, overlap - pillPadding) ** 2;
 }
 
 /** Tries spots on and next to the route, and weighs overlap against distance moved. Returns undefined if there is no route. */
