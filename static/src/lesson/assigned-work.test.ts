@@ -20,7 +20,7 @@ import { isSignedOut, leaveIfSignedOut, signOut } from "./sign-out";
 /** The server's records by code. A code that has none is unknown. */
 type Records = Record<string, Partial<Reply> | "down">;
 
-/** Stands in for the browser's storage and the server. */
+/** Fakes the browser's storage and the server. */
 function browser(t: TestContext, records: Records): void {
   const stored: Record<string, string> = {};
   const methods = {

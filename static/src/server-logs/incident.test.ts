@@ -17,8 +17,14 @@ const unknown = "These logs don't show how long there was no leader";
 
 /** The seconds in which a client could not write are in testdata/README.md. */
 const runs = {
-  "two-crashes": [[15.9, 1.4], "The logs show 2 leader changes. There was no leader for about 17 s in total."],
-  "followers-killed": [[15.7], "The logs show 1 leader change. There was no leader for about 13.8 s."],
+  "two-crashes": [
+    [15.9, 1.4],
+    "The logs show 2 leader changes. According to the logs, there was no leader for about 17 s in total.",
+  ],
+  "followers-killed": [
+    [15.7],
+    "The logs show 1 leader change. According to the logs, there was no leader for about 13.8 s.",
+  ],
   "freeze-then-crash": [[27.6, 2.1], `The logs show 2 leader changes. ${unknown} in total.`],
   "all-frozen": [[17.7], `The logs show 1 leader change. ${unknown}.`],
   "follower-frozen": [[16.5], `The logs show 1 leader change. ${unknown}.`],
