@@ -1,6 +1,7 @@
 package why_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -80,9 +81,18 @@ func (a *advice) follow(m *moment, seed uint64, answer why.Answer, slowest raft.
 func (a *advice) judge(t *testing.T, mostSilent int) {
 	t.Helper()
 	t.Logf("%+v", *a)
-	if a.late > 1+a.asked/300 || a.silent > mostSilent {
+	if a.late > withSamplingError(1+a.asked/300) || a.silent > withSamplingError(mostSilent) {
 		t.Errorf("of %d answers, %d named no time, and %d were not enough", a.asked, a.silent, a.late)
 	}
+}
+
+// withSamplingError raises the limit on a rare event by three standard deviations, unless the sample is the usual one. Otherwise,
+// a sweep with a new seed would often fail by chance.
+func withSamplingError(limit int) int {
+	if *firstSeed == 1 {
+		return limit
+	}
+	return limit + int(3*math.Sqrt(float64(limit)))
 }
 
 // Whoever does everything that an answer advises has a leader within the time that it names.
