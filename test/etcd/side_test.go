@@ -353,6 +353,12 @@ func (s *side[M]) expire(i int) {
 	if s.clocked {
 		s.pass(electionBeats, true)
 	}
+	// After a restart, our server doesn't know that its demotion is committed, so it may still campaign (dissertation §4.2.2).
+	// etcd saves its commit index.
+	isLearner := func(c raft.Conf) bool { return slices.Contains(c.Learners, raft.NodeID(i+1)) }
+	if isLearner(s.conf()) && isLearner(s.replicas[i].conf()) && s.applied[i] < len(s.committed) {
+		return
+	}
 	s.do(op{kind: campaign, a: i})
 	s.flush()
 }
