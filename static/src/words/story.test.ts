@@ -137,9 +137,11 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       if (/^(crash|restart|freeze|thaw)/.test(line.kind) && run.moments[i + 1]?.at !== now.at) {
         const { action } = captionOf(past, 0, now.at, english);
         const isTogether = (sentence: string): boolean => (line.servers ?? []).every((one) => sentence.includes(one));
+        // A caption leaves out all of its actions if several of them exceed its length.
+        const isOverfull = action === "" && lines.filter(({ isDeed }) => isDeed).length > 2;
         report(
           "a caption names in one sentence the servers that change together",
-          action.split(". ").some(isTogether),
+          isOverfull || action.split(". ").some(isTogether),
           () => `${where()}: ${action}`,
         );
       }
