@@ -32,19 +32,19 @@ func (w *World) serversCard() Card {
 			return a.Servers.has(old) && !healthy.has(old) && !g.row.Live.has(old)
 		})
 	}
-	switch {
+	switch hasStarted := w.now >= w.planner.startsAt; {
 	case w.planner.idle && a.Do != "":
 		add("moved", func(g *group) bool {
 			return w.reaches(g) && !w.repaired(g) && g.row.copies() != before[g.index].copies()
 		})
 		add("repaired", w.repaired)
 	case w.planner.idle:
-	case w.now < w.planner.startsAt:
-		add("weakened", func(g *group) bool { return w.reaches(g) && g.row.Lost != 0 })
-	case slices.ContainsFunc(w.groups, w.repairs):
+	case hasStarted && slices.ContainsFunc(w.groups, w.repairs):
 		card.Lines = append(card.Lines, Line{Says: "repairing"})
-	default:
+	case hasStarted && w.balances():
 		card.Lines = append(card.Lines, Line{Says: "balancing"})
+	default:
+		add("weakened", func(g *group) bool { return w.reaches(g) && g.row.Lost != 0 })
 	}
 
 	var point Line

@@ -316,7 +316,9 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 		t.Skip("needs a large sample")
 	}
 	said, all := map[string]int{}, 0
-	for seed := range seeds(600) {
+	// In these runs, servers fail or return just before the planner's next round.
+	rare := []uint64{31870644, 100194, 200057, 300094}
+	for _, seed := range slices.AppendSeq(rare, seeds(600)) {
 		r := randomTrial(t, seed)
 		var shown Card
 		r.eachTick = func() {
@@ -353,6 +355,9 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 		}
 	}
 	t.Logf("%d statements of %d kinds", all, len(said))
+	if *firstSeed != 0 {
+		return // another sample may lack the rarest texts
+	}
 	texts := i18n.For(i18n.English).MessagesOf("ranges.card.")
 	for key := range texts {
 		if said[strings.TrimPrefix(key, "ranges.card.")] == 0 {

@@ -23,6 +23,7 @@ const (
 type planner struct {
 	timers   [MaxServers]raft.Micros // when each server's plannerDelay ends, S1 first
 	startsAt raft.Micros             // the timer that its next move waits for
+	hasNext  bool                    // it has found that move, and no server has changed since
 	idle     bool                    // it has nothing to do
 	waits    bool                    // it has nothing to do before startsAt
 }
@@ -35,6 +36,7 @@ func (p *planner) restartTimers(servers Set, now raft.Micros) {
 		p.timers[id-1] = now + plannerDelay
 	}
 	p.startsAt = p.deadlines(now)[0]
+	p.hasNext = false
 	p.wake()
 }
 
@@ -95,8 +97,10 @@ func (w *World) plan() {
 			g.try(sim.Action{Do: sim.DoTransfer, To: to})
 		}
 		w.planner.startsAt = at
+		w.planner.hasNext = true
 		return
 	}
+	w.planner.hasNext = false
 	w.planner.idle = !moving
 }
 
@@ -106,8 +110,20 @@ func (w *World) reaches(g *group) bool { return !g.row.Stopped && g.row.Live&w.s
 // repairs reports whether the planner is replacing a lost copy of a range, or is about to.
 func (w *World) repairs(g *group) bool {
 	healthy, settled := w.servers.healthy(), w.planner.settled(w.now)
-	return w.reaches(g) && (g.row.Lost&settled != 0 && healthy&settled&^g.row.Live != 0 || (w.servers.Present &^ healthy).has(g.move.from))
+	isAboutTo := g.row.Lost&settled != 0 && healthy&settled&^g.row.Live != 0
+	// A server that fails just after its copy has moved doesn't turn that move into a repair.
+	isReplacing := w.isMoving(g) && ((g.conf.now | settled) &^ healthy).has(g.move.from)
+	return w.reaches(g) && isAboutTo || isReplacing
 }
+
+// balances reports whether the planner has a move left to start or to finish.
+func (w *World) balances() bool {
+	isUnfinished := func(g *group) bool { return w.isMoving(g) && g.conf.now.has(g.move.from) }
+	return w.planner.hasNext || slices.ContainsFunc(w.groups, isUnfinished)
+}
+
+// isMoving reports whether a range has a move that can go on. A move whose target has failed stays until the next round.
+func (w *World) isMoving(g *group) bool { return w.reaches(g) && w.servers.healthy().has(g.move.to) }
 
 // nextMove returns the most useful move, or a nil group. Repairs come first, then the placement policy, then balance. Every move
 // improves one of these without harming an earlier one, so the planner comes to rest.
