@@ -41,4 +41,11 @@ func TestProgressSaysWhyALessonLacksCredit(t *testing.T) {
 	want(cem, "overdue", "late")
 	cem.play(lessons[name], "two")
 	want(cem, "solved late", "late")
+
+	h = gradedSite(t, lessons, nil).assignGraded("lesson", name, "grading", "completion")
+	dee := h.enroll("4")
+	h.redirect(h.submit(h.results+"/settings", "title", "T", "lesson", name, "date", past))
+	want(dee, "overdue, but earlier work can be added", "adopt")
+	dee.play(lessons[name], "two")
+	want(dee, "solved late, on completion", "late")
 }

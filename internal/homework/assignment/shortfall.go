@@ -30,10 +30,10 @@ func (a *Assignment) Shortfall(e Entry, i int, now time.Time) Shortfall {
 		return NoShortfall
 	case score.Reached+score.Missed == score.Total:
 		return ShortfallMissed
+	case a.Adopts() && score.Late == 0: // added work keeps its own times, so it can count after the deadline too
+		return ShortfallAdopt
 	case score.Late > 0 || isLate(now, a.DueFor(e.Student)):
 		return ShortfallLate
-	case a.Adopts():
-		return ShortfallAdopt
 	}
 	return ShortfallRedo
 }
