@@ -204,6 +204,30 @@ func TestANewcomerWhoInheritsTwoIdentifiersIsShown(t *testing.T) {
 	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.status.startedAs", i18n.A("name", "Ann Lee"))
 }
 
+func TestASingleNameInAnotherScriptDoesNotTakeAGrade(t *testing.T) {
+	inBothWays(t, func(h homework, upload func(string)) {
+		upload("ID,Name\n20260001,王芳\n20260002,李明\n")
+		h.joinAndEarn("王芳", "20260001", 1)
+		h.joinAndEarn("李明", "20260002", 2)
+		upload("ID,Name\n20260001,John Doe\n20260002,李明\n")
+		h.wantCells("John Doe: 李明:40")
+		upload("ID,Name\n20260001,王芳\n20260002,李明\n")
+		upload("ID,Name\n20260001,Fang Wang\n20260002,Ming Li\n")
+		h.wantCells("Fang Wang:20 Ming Li:40")
+	})
+}
+
+func TestTheResultsPageCountsAllWorkThatMatchesNoRow(t *testing.T) {
+	h := newHomework(t, Options{}, "lesson", "find-the-bug")
+	h.redirect(h.uploadRoster("ID,Name\n20260001,Ann Lee\n20260002,Bo Li\n20260003,Cy Wu\n"))
+	h.joinAndEarn("Ann Lee", "20260001", 1)
+	h.joinAndEarn("Bo Li", "20260002", 2)
+	h.redirect(h.uploadRoster("ID,Name\n20260001,Ed Oh\n20260003,Cy Wu\n"))
+	page := h.get(h.results)
+	h.wantText(page, http.StatusOK, "ui.assignment.students.unlisted", i18n.A("n", 2))
+	h.wantText(page, http.StatusOK, "ui.assignment.students.undecided", i18n.A("n", 1))
+}
+
 func TestADecisionOnTheResultsPageLastsAndCanBeChanged(t *testing.T) {
 	h := newHomework(t, Options{}, "lesson", "find-the-bug")
 	h.redirect(h.uploadRoster("ID,Name,Email\n1001,Ann Lee,a@x.edu\n1002,Bo Li,b@x.edu\n"))

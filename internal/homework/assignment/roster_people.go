@@ -14,6 +14,8 @@ type comparison struct {
 	rolls    gradebook.RollNumbers
 	// movedNamesakes has the keys of the names that several rows have or had, if those rows came, left or were renumbered.
 	movedNamesakes map[string]bool
+	// hasLoneScript is set if one name is now in another script, but the others aren't. It may well be a newcomer's.
+	hasLoneScript bool
 	// next has the new row of each old row's person, or NoRow.
 	next []int
 	// was maps a new row to the old row of the same person or, failing that, to the only one with the same name.
@@ -26,6 +28,7 @@ func newComparison(previous ClassList, next gradebook.Sheet) *comparison {
 		was: map[int]int{},
 	}
 	c.findMovedNamesakes()
+	c.findLoneScript()
 	claims := map[int]int{}
 	for _, person := range previous.People {
 		j := c.rowFor(person)
@@ -61,6 +64,23 @@ func (c *comparison) findMovedNamesakes() {
 			c.movedNamesakes[name] = len(old) != len(now) || slices.ContainsFunc(old, isGone)
 		}
 	}
+}
+
+// findLoneScript sets hasLoneScript.
+func (c *comparison) findLoneScript() {
+	var rewritten, kept int
+	for _, p := range c.old.people {
+		for _, j := range c.new.findAll(p.Identifiers()) {
+			switch name := c.new.people[j].Name; {
+			case p.Name == "" || name == "":
+			case gradebook.DifferInScript(p.Name, name):
+				rewritten++
+			default:
+				kept++
+			}
+		}
+	}
+	c.hasLoneScript = rewritten == 1 && kept > 0
 }
 
 // stays reports whether the person in a new row is known to have been on the old roster.
@@ -103,6 +123,8 @@ func (c *comparison) isSame(p gradebook.Person, j int) bool {
 	case gradebook.SameName(p.Name, row.Name):
 		// If no more rows have the name than before, the row is more likely the classmate's who had it.
 		return len(c.new.byName[rowName]) > len(c.old.byName[rowName])
+	case gradebook.DifferInScript(p.Name, row.Name) && c.hasLoneScript:
+		return false
 	}
 	return !isNameTaken && gradebook.MayBeRewritten(p.Name, row.Name)
 }
