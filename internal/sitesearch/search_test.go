@@ -157,6 +157,15 @@ func TestSearchSaysWhetherCommitIndexCanGoDown(t *testing.T) {
 	}
 }
 
+func TestSearchFindsTheComparisonWithPaxos(t *testing.T) {
+	for question, p := range map[string]*i18n.Printer{"side by side": english, "并排": chinese} {
+		found := builtInIndex().search(question, p)
+		if !slices.ContainsFunc(found[:min(len(found), 3)], func(f ui.Found) bool { return f.Lesson == "multi-paxos" }) {
+			t.Errorf("%q doesn't find the lesson in the top three: %+v", question, found)
+		}
+	}
+}
+
 func TestSearchDoesNotMistakeAnOrdinalForClusterSize(t *testing.T) {
 	for _, question := range []string{"the fourth node lost its disk", "my fourth node lost its disk"} {
 		found := builtInIndex().search(question, english)

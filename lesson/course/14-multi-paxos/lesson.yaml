@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [Raft vs Paxos, log gap, holes]
+keywords: [Raft vs Paxos, side by side, log gap, holes, 并排对比]
 beside: true
 faq:
   - en: What is the difference between Raft and Paxos?
