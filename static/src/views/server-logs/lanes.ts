@@ -3,7 +3,7 @@
 import type { SVGTemplateResult, TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
 
-import type { Outage, ServerAccount, Span } from "../../server-logs/account";
+import type { Change, Outage, ServerAccount, Span } from "../../server-logs/account";
 import { durationText } from "../../server-logs/time";
 import type { Translator } from "../../words/i18n";
 
@@ -59,6 +59,13 @@ function lane({ spans }: ServerAccount, from: number, to: number, words: Transla
     drawn.set(span.state, Math.max(end, x + minBar));
     return [bar(span, Math.min(x, 100 - minBar), end - x, words)];
   });
+}
+
+/** An outage's length is rounded, so its shade is cut off where the next leader's bar begins. */
+export function shadedTime({ outage, at }: Pick<Change, "outage" | "at">): readonly Outage[] {
+  if (outage === null) return [];
+  const from = Math.min(outage.from, at);
+  return [{ from, length: Math.min(outage.length, at - from) }];
 }
 
 function shade(x: number, width: number): SVGTemplateResult {
