@@ -110,6 +110,7 @@ export class Widget {
 
   #resultChanged(): void {
     const { state, current } = this.#runner;
+    if (state !== "running" && !this.#dragging) this.#holdAnswerHeight(false);
     this.#redraw();
     if (state === "done") this.#emit("experiment-result", { params: this.#query, sentence: current?.sentence });
   }
@@ -248,6 +249,7 @@ export class Widget {
   #move(param: Param, position: number): void {
     // One drag passes many values. The comparison is with the one where it began.
     if (!this.#dragging) this.#runner.keep();
+    this.#holdAnswerHeight(true);
     this.#dragging = true;
     this.#query = withPosition(this.#query, param, position);
     if (this.#settings?.paused) this.#render();
@@ -256,8 +258,17 @@ export class Widget {
 
   readonly #release = (): void => {
     this.#dragging = false;
+    if (this.#runner.state !== "running") this.#holdAnswerHeight(false);
     this.#announceChange();
   };
+
+  /** The controls are below the answer, and must stay under the pointer while new runs arrive. */
+  #holdAnswerHeight(isHeld: boolean): void {
+    const answer = this.#root.querySelector<HTMLElement>(".glance");
+    if (answer === null) return;
+    const { height } = answer.getBoundingClientRect();
+    this.#root.style.setProperty("--answer-height", isHeld ? `${height}px` : null);
+  }
 
   #announceChange(): void {
     const hidden = this.#experiment.series.filter((_, index) => this.#hidden.has(index));
