@@ -348,6 +348,15 @@ test("an assigned lesson counts however the student gets there, and earlier work
   await fitsWidth(student);
   await student.goto(`${site}/lessons/one-vote`, { waitUntil: "commit" });
   await student.getByText("Counts toward “Week 1” for Ann.", { exact: true }).waitFor();
+  // A classmate who signs out in another tab doesn't interrupt the lesson, even after a reload.
+  await student.reload();
+  await student.getByText("Counts toward “Week 1” for Ann.", { exact: true }).waitFor();
+  const classmate = await student.context().newPage();
+  await classmate.goto(link);
+  await join(classmate, "Bob", "s2");
+  await expand(classmate, "forget");
+  await follow(classmate, classmate.getByRole("link", { name: words("ui.assignment.forget.do"), exact: true }));
+  await classmate.close();
   await finishLesson(student);
   await student.locator("[data-lesson=one-vote] .done").waitFor();
 
