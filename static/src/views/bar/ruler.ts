@@ -76,6 +76,12 @@ export class Ruler {
     return this.#pins.at(-1)?.at ?? 0;
   }
 
+  /** Whether a name begins at the last pin. */
+  get endsWithName(): boolean {
+    const room = this.#pins.at(-1)?.room;
+    return room === "name" || room === "outcome";
+  }
+
   /** The length of a run that has got to `end`, with room for its last name, and for that of a fault that goes on. */
   lengthAt(end: Micros, fault: Fault | undefined): number {
     const faultEnd = fault ? this.place(fault.at) + fault.room : 0;

@@ -163,8 +163,10 @@ export class SummaryBar extends View {
   /** A recording fills the bar. A live run leaves room to go on. */
   #setSpan(model: Model): void {
     const summary = this.#summary;
-    const length = this.#hasTail ? summary.ruler.place(this.#end) + tailRoom : summary.lengthAt(this.#end);
-    if (model.only?.length === 0 || this.#isBuild) {
+    const isRecording = model.only?.length === 0 || this.#isBuild;
+    const played = isRecording ? summary.recordedLength(this.#end) : summary.lengthAt(this.#end);
+    const length = this.#hasTail ? summary.ruler.place(this.#end) + tailRoom : played;
+    if (isRecording) {
       this.#span = Math.max(1, length);
       return;
     }

@@ -103,6 +103,13 @@ test("the playback bar", { skip: isShort }, async (t) => {
     assert.deepEqual(names(summary, "asked", "done", "overwritten"), ["x=1 ✓", "x=2 ✓"]);
   });
 
+  await t.test("a recording that ends before its first election fills the bar", async () => {
+    const { past } = await new Run(ask).start();
+    const summary = summarize(new Past(past.base, past.firstSeq - 1));
+    assert.equal(summary.recordedLength(14_000), summary.ruler.place(14_000));
+    assert.ok(summary.lengthAt(14_000) > 2 * summary.ruler.place(14_000));
+  });
+
   await t.test("checks a retried write under the leader that committed it", async () => {
     const run = await new Run(ask).start();
     const [old, [ally = "", ...rest]] = [run.leader, run.followers];

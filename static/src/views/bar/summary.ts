@@ -58,6 +58,11 @@ export class Summary {
     return this.ruler.lengthAt(end, this.#lastFault);
   }
 
+  /** A recording can't go on, so it only gets room for a name that begins near its end. */
+  recordedLength(end: Micros): number {
+    return this.ruler.endsWithName || this.#lastFault ? this.lengthAt(end) : this.ruler.place(end);
+  }
+
   /** The bar of the faults at the end of the run, if there are any. */
   get #lastFault(): Fault | undefined {
     const phase = this.stretches.at(-1)?.phase;
