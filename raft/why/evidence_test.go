@@ -72,3 +72,13 @@ func TestPartitionThatReplacedAnotherIsStatedOnce(t *testing.T) {
 		t.Error(causes)
 	}
 }
+
+func TestRemovalThatLeavesTooFewVotersIsNotDoubted(t *testing.T) {
+	a := tell(t, 3, nil, `
+		500 "crash","server":"S2"
+		1000 "removeServer","server":"S1"`, 5000).ask(why.Query{Question: why.Leader})
+	causes := i18n.For(i18n.English).Summary(&a).Rule
+	if !strings.Contains(causes, "remove S1") || strings.Contains(causes, "only a replay") {
+		t.Error(causes)
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/history"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // A replay without several faults shows nothing about any one of them, and leaving out a harmless fault can change a run by
@@ -67,6 +68,8 @@ func (r *recorder) showsEffect(x *faults.Suspect) bool {
 		return r.comparesTimes() || r.prolongedVacancy(x)
 	case "slow":
 		return r.comparesTimes()
+	case "membership":
+		return r.removedNeededVoter(x)
 	case "sessions":
 		return r.isAbout("expired")
 	case "slowDisk":
@@ -120,6 +123,18 @@ func (r *recorder) keptServerAway(x *faults.Suspect) bool {
 	}
 	hitServer := x.Isolates(r.s.Outcome.Server) && x.Overlaps(from)
 	return hitServer || slices.Contains(r.shortageAt(max(x.At, from)), x)
+}
+
+// removedNeededVoter reports whether a command took the vote from a running server, and outages then left too few voters.
+func (r *recorder) removedNeededVoter(x *faults.Suspect) bool {
+	takesVote := x.Reason == sim.DoRemoveServer || x.Reason == sim.DoDemote
+	from, to := r.troubleTimes()
+	if !takesVote || x.At > to || !r.Server(x.Servers[0]).Runs() {
+		return false
+	}
+	shortage := r.shortageAt(max(x.At, from))
+	isAway := slices.ContainsFunc(shortage, func(outage *faults.Suspect) bool { return outage.Isolates(x.Servers[0]) })
+	return len(shortage) > 0 && !isAway
 }
 
 // comparesTimes reports whether the deciding fact sets the timers against each other, or against the network's delay.
