@@ -120,7 +120,7 @@ func (r *Run) earnsLargeType(a *answer, card Card) bool {
 	if len(explaining) == 0 {
 		return len(a.Causes) == 1 && card.Step != nil && a.Claims[*card.Step].Kind == "cause"
 	}
-	isAboutFollower := a.Question == "behind" || a.Lead.Code == "lagging"
+	isAboutFollower := a.Question == "behind" || a.Lead.Code == "lagging" || a.Question == "slow" && a.Code == "lacks"
 	return !slices.ContainsFunc(explaining, func(c culprit) bool {
 		switch c.Code {
 		case "down", "frozen", "cut", "loss":

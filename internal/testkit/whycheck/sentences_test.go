@@ -53,6 +53,9 @@ func (w wordings) read(t *testing.T, a *why.Answer) (names []string) {
 		if slices.Contains(forms, reason) {
 			t.Errorf("%s has the reason %q, which is also the name of a form", code, reason)
 		}
+		if slices.Contains(unchecked, code+"."+reason) {
+			return
+		}
 		if w[code][reason] == nil {
 			reason = ""
 		}

@@ -99,7 +99,9 @@ function faultOf({ facts, lines, point, tally }: ToldStory, acted: Micros): stri
   if (new Set(shapes).size < shapes.length) return "a sentence appears twice";
   const action = facts.lines.find(({ isDeed, event }) => isDeed && event.at === acted);
   if (action === undefined) return "the last action is missing";
-  const elections = facts.lines.filter(({ kind }) => kind.startsWith("won"));
+  // A rival's outdated log explains who won the election that follows it.
+  const explained = facts.point?.kind === "denied" ? ["won", "wonJoint"] : [];
+  const elections = facts.lines.filter(({ kind }) => kind.startsWith("won") && !explained.includes(kind));
   if (point === undefined || elections.some(({ event }) => event.seq > (point.event?.seq ?? Infinity)))
     return "the conclusion is older than an election";
   const [request] = action.requests ?? [];
