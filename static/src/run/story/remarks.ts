@@ -90,8 +90,9 @@ export function lapsed(plot: Plot, leader: Server | undefined): Said {
 
 /** That a majority has a write in memory, but not on its disks. */
 export function unsaved(request: Request, state: State, leader: Server): Said {
-  const copies = holders(request, state);
-  const index = leader.log.find((entry) => carries(entry, request))?.index ?? Infinity;
+  const { index = Infinity, term } = leader.log.find((entry) => carries(entry, request)) ?? {};
+  // A deposed leader may have an earlier attempt at another index, which no disk write can turn into a copy.
+  const copies = holders(request, state).filter((one) => entryAt(one, index)?.term === term);
   const { have, all, reached } = tally(state, leader, (one) => copies.includes(one) && one.disk.lastIndex >= index);
   const isCopied = copies.includes(leader) && tally(state, leader, (one) => copies.includes(one)).reached;
   return isCopied && !reached && !state.algorithm ? { kind: "unsaved", have, all, requests: [request] } : undefined;
