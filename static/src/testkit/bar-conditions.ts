@@ -65,7 +65,9 @@ export function faultLabels(facts: RunFacts, stretch: Stretch): Record<string, L
       2 * (Voters ?? []).filter((name) => others.includes(name)).length > (Voters ?? []).length;
     // While a change is on its way, the servers disagree about who votes. A working leader's view is the one that counts.
     const leader = serverIn(then, then.leader);
-    return isApart && isWhole && (leader ? hasMajority(leader) : then.servers.some(hasMajority));
+    // Go reports no voters for a server that is down.
+    const isUnknown = then.servers.every(({ Voters }) => !Voters);
+    return isApart && isWhole && (leader ? hasMajority(leader) : isUnknown || then.servers.some(hasMajority));
   };
   return {
     down: {
