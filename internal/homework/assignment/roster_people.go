@@ -66,7 +66,6 @@ func (c *comparison) findMovedNamesakes() {
 	}
 }
 
-// findLoneScript sets hasLoneScript.
 func (c *comparison) findLoneScript() {
 	var rewritten, kept int
 	for _, p := range c.old.people {
