@@ -21,11 +21,16 @@ export type Caption = {
 /** It is neither under the pointer nor in focus, so a habitual click doesn't earn it. */
 const rightChoice = 2;
 
-export function captionOf(state: State, prediction: Prediction | undefined, { t, first }: Translator): Caption {
+export function captionOf(
+  state: State,
+  prediction: Prediction | undefined,
+  { t, first }: Translator,
+  showsStop = isAtStop(state),
+): Caption {
   const made = movesMade(state);
   const [last, next] = [script[made - 1]?.name, script[made]?.name];
   const holes = { ...castOf(state), term: leading(state)?.currentTerm, ...(next ? {} : prediction) };
-  if (last && !isAtStop(state))
+  if (last && !showsStop)
     return { title: t(`ui.tour.during.${last}`), text: t(`ui.tour.watch.${last}`), buttons: [t("ui.tour.skip")] };
   const title = t(last ? `ui.tour.title.${last}` : "ui.front.title", holes);
   const text = t(last ? `ui.tour.text.${last}` : "ui.tour.welcome", holes);
