@@ -231,7 +231,7 @@ func (n *Node) applyConf() {
 		n.conf = at.conf
 		n.traceConf(at, at.index <= n.commitIndex)
 		if n.role == Leader {
-			n.syncPeers()
+			n.syncPeers(!n.opt.NewMembersUnheard)
 		}
 	}
 	n.updateRestingRole()
@@ -268,8 +268,9 @@ func (n *Node) mayCampaign() bool {
 }
 
 // syncPeers updates the leader's list of peers to the members of the configuration. Remaining members keep
-// their progress.
-func (n *Node) syncPeers() {
+// their progress. If presumeHeard is set, a new peer passes the next quorum check without answering, because that
+// check may come sooner than any answer can. A new leader's first check is a whole election timeout away.
+func (n *Node) syncPeers(presumeHeard bool) {
 	l := &n.leader
 	l.voter = slices.Contains(n.conf.Voters, n.id)
 	l.outgoing = slices.Contains(n.conf.Outgoing, n.id)
@@ -279,7 +280,7 @@ func (n *Node) syncPeers() {
 		if id == n.id {
 			continue
 		}
-		p := progress{id: id, next: n.log.lastIndex() + 1}
+		p := progress{id: id, next: n.log.lastIndex() + 1, heard: presumeHeard}
 		i := slices.IndexFunc(old, func(p progress) bool { return p.id == id })
 		if i >= 0 {
 			p = old[i]

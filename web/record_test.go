@@ -108,6 +108,10 @@ func TestCertificateFromSession(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// An older program refuses a certificate that names an engine newer than its own.
+	if want := l.Step("two").Start.Engine; c.Engine != int(want) || want == sim.EngineVersion {
+		t.Errorf("the certificate names engine %d, want that of its run, %d", c.Engine, want)
+	}
 	p, err := c.Prove(library)
 	if err != nil {
 		t.Fatal(err)

@@ -107,3 +107,59 @@ func TestADiskMadeFastServesItsQueueFast(t *testing.T) {
 		}
 	}
 }
+
+// joinMoments cover the time between two quorum checks.
+func joinMoments() (all []raft.Micros) {
+	for at := raft.Micros(1_000_000); at < 1_150_000; at += 10_000 {
+		all = append(all, at)
+	}
+	return all
+}
+
+// stepDownAfterJoin grows a cluster with CheckQuorum from one voter to two. It returns how long the leader lasts after
+// that, or raft.Never. more are further actions at the same moment.
+func stepDownAfterJoin(t *testing.T, engine sim.Engine, at raft.Micros, more ...sim.Action) raft.Micros {
+	t.Helper()
+	b := newBox(t, func(c *sim.Config) {
+		c.Engine = engine
+		c.Servers = 1
+		c.CheckQuorum = true
+	})
+	b.RunUntil(at)
+	b.do(sim.Action{Do: sim.DoAddServer, Server: 2})
+	for _, a := range more {
+		b.do(a)
+	}
+	for b.Now() < at+1_000_000 {
+		b.RunUntil(b.Now() + 1_000)
+		if b.State().Servers[0].Role != raft.Leader.String() {
+			return b.Now() - at
+		}
+	}
+	return raft.Never
+}
+
+func TestAddedVoterDoesNotDeposeTheLeader(t *testing.T) {
+	deposedEarlier := 0
+	for _, at := range joinMoments() {
+		if lasted := stepDownAfterJoin(t, 5, at); lasted != raft.Never {
+			t.Errorf("added at %d µs: the leader stepped down after %d µs", at, lasted)
+		}
+		if stepDownAfterJoin(t, 4, at) != raft.Never {
+			deposedEarlier++
+		}
+	}
+	if deposedEarlier == 0 {
+		t.Error("engine 4 must keep its behavior, but it never lost the leader")
+	}
+}
+
+func TestAddedVoterThatNeverAnswersDeposesTheLeaderOneCheckLater(t *testing.T) {
+	crash, interval := sim.Action{Do: sim.DoCrash, Server: 2}, sim.DefaultConfig().ElectionTimeout[0]
+	for _, at := range joinMoments() {
+		earlier, now := stepDownAfterJoin(t, 4, at, crash), stepDownAfterJoin(t, 5, at, crash)
+		if earlier > interval || now != earlier+interval {
+			t.Errorf("added at %d µs: the leader lasted %d µs with engine 4, and %d µs with engine 5", at, earlier, now)
+		}
+	}
+}

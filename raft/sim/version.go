@@ -11,7 +11,7 @@ import (
 type Engine int
 
 // EngineVersion is the engine of new runs. Tests in package persist check the hash of a run of each engine.
-const EngineVersion = 4
+const EngineVersion = 5
 
 // finishesSnapshots: leaders send each snapshot that they have begun to its end.
 func (e Engine) finishesSnapshots() bool { return e >= 2 }
@@ -29,6 +29,9 @@ func (e Engine) triesEveryServer() bool { return e >= 4 }
 // remembersRebuilds: a snapshot from before a forced recovery isn't taken to hold the entries that were committed after
 // it.
 func (e Engine) remembersRebuilds() bool { return e >= 4 }
+
+// waitsForNewMembers: a member that the leader adds counts as heard from in the next quorum check.
+func (e Engine) waitsForNewMembers() bool { return e >= 5 }
 
 // Verbs returns the names of all actions in alphabetical order.
 func Verbs() []string { return slices.Sorted(maps.Keys(verbs)) }

@@ -31,7 +31,7 @@ const (
 
 // Certificate is the data in a certificate's file.
 type Certificate struct {
-	Engine  int    `json:"engine"`            // the latest engine of the program that made it; each run names its own
+	Engine  int    `json:"engine"`            // needed to verify it; each run names its own
 	Program string `json:"program,omitempty"` // the playground's version
 	Name    string `json:"name"`              // as the learner typed it
 	Lesson  string `json:"lesson"`
@@ -62,6 +62,8 @@ type Proof struct {
 	Changed bool
 	Worth   []Run // the runs that reach a goal that no earlier run reaches
 	Failed  []Failure
+	// Engine is the highest engine of the runs in Worth. Every program that has it can replay them.
+	Engine sim.Engine
 	// Last is the cluster at the end of the last run that reached a goal; nil if none did.
 	Last *sim.Cluster
 	// marks identify certificates with the same runs: see Copies.
@@ -161,6 +163,7 @@ func (p *Proof) replay(ctx context.Context, l *lesson.Lesson, r Run, reached map
 	}
 	if worth {
 		p.Worth, p.Last = append(p.Worth, r), result.Cluster
+		p.Engine = max(p.Engine, run.Engine)
 	}
 	p.marks = append(p.marks, marksOf(r, result)...)
 }

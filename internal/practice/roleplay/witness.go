@@ -70,12 +70,16 @@ func (w *witness) in(p *i18n.Printer) practice.Witness {
 	}
 }
 
+// witnessEngine is fixed, so that an exercise keeps its runs.
+const witnessEngine = 4
+
 // play runs the steps with or without the mistake. Without it, steps that depend on the mistake are skipped.
 func (w *witness) play(ctx context.Context, withMistake bool) (run practice.Run, mistakeAt raft.Micros, err error) {
 	cfg := search.Config(w.servers)
 	if _, ok := paxos.RuleNamed(w.broken); ok {
 		cfg = search.PaxosConfig(w.servers)
 	}
+	cfg.Engine = witnessEngine
 	if w.setup != nil {
 		w.setup(&cfg)
 	}

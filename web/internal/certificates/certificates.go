@@ -11,7 +11,6 @@ import (
 	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/text/usertext"
-	"raftplayground/raft/sim"
 	"raftplayground/session"
 	"raftplayground/web/certificate"
 	"raftplayground/web/internal/course"
@@ -81,7 +80,7 @@ func (h *Handlers) Certify(w http.ResponseWriter, r *http.Request, name, lesson,
 		edition = rubric.Of(l).Edition()
 	}
 	c := certificate.Certificate{
-		Engine: sim.EngineVersion, Program: h.Site.Version, Name: usertext.Line(name, certificate.MaxName),
+		Program: h.Site.Version, Name: usertext.Line(name, certificate.MaxName),
 		Lesson: lesson, Edition: edition, Made: time.Now().In(httpx.TimeZone(zone)).Truncate(time.Second), Runs: runs,
 	}
 	switch {
@@ -123,6 +122,7 @@ func (h *Handlers) verify(ctx context.Context, c *certificate.Certificate) (*cer
 		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)
 	}
 	c.Runs, c.Edition = proof.Worth, proof.Edition
+	c.Engine = int(proof.Engine)
 	if len(c.Runs) == 0 {
 		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, errNoGoalReached)
 	}
