@@ -26,7 +26,7 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
-      - run: make sweep
+      - run: make sweep SEED=commit
 
   release:
     needs: [test, sweep]
