@@ -30,7 +30,7 @@ import (
 )
 
 var (
-	firstVisitor = flag.Int("first-visitor", sweep.FirstSeed(0), "the seed of the first random visitor of each kind")
+	firstVisitor = sweep.SeedFlag("first-visitor", 0, "the seed of the first random visitor of each kind")
 	visitorCount = flag.Int("visitors", 0, "how many random visitors of each kind to try, instead of the usual number")
 )
 
@@ -286,7 +286,7 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 	}
 	t.Log(reached)
 	for _, route := range unreached(t, router, reached) {
-		t.Errorf("no random input reaches %q; send one from a visitor in budget_visitors_test.go", route)
+		sweep.MissedTarget(t, "no random input reaches %q; send one from a visitor in budget_visitors_test.go", route)
 	}
 	router.With(metered("")).Get("/forgotten", http.NotFound)
 	if !slices.Contains(unreached(t, router, reached), "GET /forgotten") {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/clusterfacts"
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
@@ -355,17 +356,14 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 		}
 	}
 	t.Logf("%d statements of %d kinds", all, len(said))
-	if *firstSeed != 0 {
-		return // another sample may lack the rarest texts
-	}
 	texts := i18n.For(i18n.English).MessagesOf("ranges.card.")
 	for key := range texts {
 		if said[strings.TrimPrefix(key, "ranges.card.")] == 0 {
-			t.Errorf("no run says %s", key)
+			sweep.MissedTarget(t, "no run says %s", key)
 		}
 	}
 	if len(said) != len(texts) {
-		t.Errorf("the card says %d things, but the catalog has %d", len(said), len(texts))
+		sweep.MissedTarget(t, "the card says %d things, but the catalog has %d", len(said), len(texts))
 	}
 }
 
@@ -397,7 +395,7 @@ func TestARangeIsAtRiskIfCrashingAZoneStopsIt(t *testing.T) {
 		}
 	}
 	if len(marks) != 2 {
-		t.Errorf("want ranges of both kinds, got %v", marks)
+		sweep.MissedTarget(t, "want ranges of both kinds, got %v", marks)
 	}
 }
 
@@ -472,7 +470,7 @@ func TestRowsPredictWhatTheRangesDo(t *testing.T) {
 		}
 	}
 	if stops == 0 {
-		t.Error("no range ever stopped")
+		sweep.MissedTarget(t, "no range ever stopped")
 	}
 }
 

@@ -2,7 +2,6 @@ package ranges
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"slices"
 	"strconv"
@@ -18,7 +17,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-var firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](0), "the seed of the first random run")
+var firstSeed = sweep.SeedFlag[uint64]("first-seed", 0, "the seed of the first random run")
 
 func seeds(n int) func(func(uint64) bool) {
 	n = sweep.Size(n)
@@ -262,8 +261,9 @@ func TestRandomFaultsBreakNoPromise(t *testing.T) {
 			outcomes[fmt.Sprintf("%q, crashed: %t", tr.decision, tr.crashed)]++
 		}
 	}
-	if t.Log(outcomes); len(outcomes) != 5 {
-		t.Error("want commits and aborts with and without a crash, and crashes before the first lock")
+	t.Log(outcomes)
+	if len(outcomes) != 5 {
+		sweep.MissedTarget(t, "want commits and aborts with and without a crash, and crashes before the first lock")
 	}
 }
 
@@ -277,8 +277,16 @@ func TestEachSwitchBreaksItsPromise(t *testing.T) {
 				counts[name]++
 			}
 		}
-		if t.Log(rule, counts); len(counts) != len(want) || slices.ContainsFunc(want, func(name string) bool { return counts[name] == 0 }) {
-			t.Errorf("%s: want exactly these violations: %q", rule, want)
+		t.Log(rule, counts)
+		for name := range counts {
+			if !slices.Contains(want, name) {
+				t.Errorf("%s: %q is violated, want only %q", rule, name, want)
+			}
+		}
+		for _, name := range want {
+			if counts[name] == 0 {
+				sweep.MissedTarget(t, "%s: no run violates %q", rule, name)
+			}
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
@@ -179,7 +180,7 @@ func TestPlannerWaitsForEachServerOfAMove(t *testing.T) {
 		}
 	}
 	if moves == 0 {
-		t.Error("the planner never moved a copy")
+		sweep.MissedTarget(t, "the planner never moved a copy")
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 
 var (
 	schedules = flag.Int("schedules", sweep.Size(20_000), "how many random schedules to try")
-	firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](1), "the seed of the first")
+	firstSeed = sweep.SeedFlag[uint64]("first-seed", 1, "the seed of the first")
 	eventsTo  = flag.String("events", "", "a folder for the events of the correct ones, a file each")
 )
 
@@ -62,7 +62,7 @@ func TestRandomSchedules(t *testing.T) {
 func (t *tally) suffices(test *testing.T) {
 	for _, verb := range sim.Verbs() {
 		if t.verbs[verb] == 0 && verb != sim.DoGoal { // goals change nothing
-			test.Errorf("no schedule has %q in it", verb)
+			sweep.MissedTarget(test, "no schedule has %q in it", verb)
 		}
 	}
 	for what, count := range map[string]int{
@@ -72,7 +72,7 @@ func (t *tally) suffices(test *testing.T) {
 		"sessions that ended": t.expired * 20, "operations that waited in line": t.lined,
 	} {
 		if count < *schedules {
-			test.Errorf("too few %s in %d schedules: these test too little", what, *schedules)
+			sweep.MissedTarget(test, "too few %s in %d schedules: these test too little", what, *schedules)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
 )
@@ -23,7 +24,7 @@ func TestPaxosSchedules(t *testing.T) {
 	}
 	t.Logf("%d schedules: %+v", *paxosSchedules, total)
 	if few := *paxosSchedules; few >= 100 && (total.leaders < few || total.frozen < few || total.writes < few || total.reads < few || total.expired < few/4) {
-		t.Error("these schedules test too little")
+		sweep.MissedTarget(t, "these schedules test too little: %+v", total)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/random"
@@ -57,7 +58,7 @@ func TestPowerFailures(t *testing.T) {
 	t.Logf("begun with: %d crashed servers, %d snapshots, %d logs, %d clusters with servers that had joined, %d keys", crashed, snapshots, unsettled, joined, settled)
 	for _, n := range []int{crashed, snapshots, joined, unsettled, settled} {
 		if n < runs/12 {
-			t.Errorf("too few in %d runs: these test too little", runs)
+			sweep.MissedTarget(t, "too few in %d runs: these test too little", runs)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package check_test
 import (
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft/random"
 )
 
@@ -30,6 +31,6 @@ func TestSchedulesThatWaitForTheDisk(t *testing.T) {
 		total.add(&s.tally)
 	}
 	if total.leaders < schedules || total.writes < schedules {
-		t.Errorf("these schedules test too little: %+v", total)
+		sweep.MissedTarget(t, "these schedules test too little: %+v", total)
 	}
 }

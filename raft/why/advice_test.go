@@ -1,10 +1,11 @@
 package why_test
 
 import (
-	"math"
 	"slices"
+	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
@@ -57,42 +58,63 @@ func (m *moment) comply(answer why.Answer, seed uint64, slowest raft.Micros) {
 	}
 }
 
-// advice counts answers whose advice was followed.
+// advice counts first answers whose advice was followed.
 type advice struct {
 	asked  int
 	silent int // no time was named, because the advice does not ensure it
 	late   int // it was not enough, or took longer
 }
 
-// follow carries out an answer's advice and expects the change within the time that it names.
-func (a *advice) follow(m *moment, seed uint64, answer why.Answer, slowest raft.Micros) {
+// mostAnswers is how many answers must reach a goal. Advice is tested on only a few copies of the run, so it can be incomplete.
+const mostAnswers = 3
+
+// follow carries out the advice of an answer, and asks again as long as the goal is missed. With any seed, mostAnswers must reach
+// the goal, unless there was no advice to begin with, or an answer says that it is too late.
+func (a *advice) follow(m *moment, seed uint64, ask func() why.Answer, slowest raft.Micros) {
 	a.asked++
-	if answer.Within == 0 {
-		a.silent++
-		return
+	var told []string
+	for len(told) < mostAnswers {
+		answer := ask()
+		isFirst := len(told) == 0
+		told = append(told, text(answer))
+		if isFirst && answer.Within == 0 {
+			a.silent++
+		}
+		if !offersHelp(answer) && (isFirst || isTooLate(answer)) {
+			return
+		}
+		m.comply(answer, seed, slowest)
+		if m.until(answer.Within) {
+			return
+		}
+		if isFirst && answer.Within > 0 {
+			a.late++
+			m.t.Logf("%s: not in time: %s", m.name, told[0])
+		}
+		if m.until(leaderWithin) {
+			return
+		}
 	}
-	m.comply(answer, seed, slowest)
-	if !m.until(answer.Within) {
-		a.late++
-		m.t.Logf("%s: not in time: %s", m.name, text(answer))
-	}
+	m.t.Errorf("%s: these answers didn't reach the goal:\n%s", m.name, strings.Join(told, "\n"))
 }
 
+// offersHelp reports whether an answer has a remedy, or promises that waiting is enough.
+func offersHelp(answer why.Answer) bool {
+	return answer.Within > 0 || slices.ContainsFunc(answer.Obstacles, func(o why.Obstacle) bool { return len(o.Remedies) > 0 })
+}
+
+// isTooLate reports whether an answer says that the entry is lost, or that the client has stopped waiting.
+func isTooLate(answer why.Answer) bool {
+	return slices.Contains([]string{"doomed", "noEntry", "gaveUp", "tookEffect"}, answer.Code)
+}
+
+// judge compares the rates with their limits, which come from the usual seeds at full size.
 func (a *advice) judge(t *testing.T, mostSilent int) {
 	t.Helper()
 	t.Logf("%+v", *a)
-	if a.late > withSamplingError(1+a.asked/300) || a.silent > withSamplingError(mostSilent) {
-		t.Errorf("of %d answers, %d named no time, and %d were not enough", a.asked, a.silent, a.late)
+	if a.late > 1+a.asked/300 || a.silent > mostSilent {
+		sweep.MissedTarget(t, "of %d answers, %d named no time, and %d were not enough", a.asked, a.silent, a.late)
 	}
-}
-
-// withSamplingError raises the limit on a rare event by three standard deviations, unless the sample is the usual one. Otherwise,
-// a sweep with a new seed would often fail by chance.
-func withSamplingError(limit int) int {
-	if *firstSeed == 1 {
-		return limit
-	}
-	return limit + int(3*math.Sqrt(float64(limit)))
 }
 
 // Whoever does everything that an answer advises has a leader within the time that it names.
@@ -104,8 +126,9 @@ func TestAdviceGivesLeader(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+3**schedules; seed++ {
 		m := hardMoment(t, seed)
 		m.cleared = serving
-		if answer := why.NoLeader(m.c); answer.Code != "leads" {
-			a.follow(m, seed, answer, second)
+		ask := func() why.Answer { return why.NoLeader(m.c) }
+		if ask().Code != "leads" {
+			a.follow(m, seed, ask, second)
 		}
 	}
 	a.judge(t, 1+a.asked/500)
@@ -119,12 +142,13 @@ func TestAdviceCommitsEntry(t *testing.T) {
 		if seed%2 == 0 {
 			m = hardMoment(t, seed)
 		}
-		index, term := lastOf(m, 1+raft.NodeID(seed%uint64(m.c.Count())))
+		at := 1 + raft.NodeID(seed%uint64(m.c.Count()))
+		index, term := lastOf(m, at)
 		m.cleared = func(m *moment) bool { return isCommitted(m, index, term) }
 		if index == 0 || m.cleared(m) {
 			continue
 		}
-		a.follow(m, seed, why.Uncommitted(m.c, index, 1+raft.NodeID(seed%uint64(m.c.Count()))), second)
+		a.follow(m, seed, func() why.Answer { return why.Uncommitted(m.c, index, at) }, second)
 	}
 	a.judge(t, a.asked)
 }
@@ -147,11 +171,15 @@ func TestAdviceAnswersClient(t *testing.T) {
 				return again.ID >= o.ID && again.Op == o.Op && again.Key == o.Key && again.Value == o.Value && again.Outcome == sim.OutcomeOK
 			})
 		}
-		answer, _ := why.WriteAnswered(m.c, m.history, o.ID)
+		explain := why.WriteAnswered
 		if o.Op == "read" {
-			answer, _ = why.ReadAnswered(m.c, m.history, o.ID)
+			explain = why.ReadAnswered
 		}
-		a.follow(m, seed, answer, 100_000)
+		ask := func() why.Answer {
+			answer, _ := explain(m.c, m.history, o.ID)
+			return answer
+		}
+		a.follow(m, seed, ask, 100_000)
 	}
 	a.judge(t, a.asked/3)
 }

@@ -15,7 +15,7 @@ import (
 
 var (
 	schedules = flag.Uint64("why.schedules", sweep.Size[uint64](400), "how many random schedules to ask")
-	firstSeed = flag.Uint64("why.first", sweep.FirstSeed[uint64](1), "the seed of the first")
+	firstSeed = sweep.SeedFlag[uint64]("why.first", 1, "the seed of the first")
 )
 
 // leaderWithin is the time limit for an election after the remedies. With lost and delayed messages several attempts may be
@@ -51,7 +51,7 @@ func TestRandomMoments(t *testing.T) {
 	}
 	t.Log(asked, "asked", again, "again", codes)
 	if again > 1+asked/200 {
-		t.Errorf("in %d of %d runs the first answer was not enough", again, asked)
+		sweep.MissedTarget(t, "in %d of %d runs the first answer was not enough", again, asked)
 	}
 }
 
@@ -246,7 +246,7 @@ func TestRandomEntries(t *testing.T) {
 	}
 	t.Log(asked, "asked", missed, "missed", codes)
 	if missed > 1+asked/50 {
-		t.Errorf("in %d of %d runs what was said did not do", missed, asked)
+		sweep.MissedTarget(t, "in %d of %d runs the advice was not enough", missed, asked)
 	}
 }
 
@@ -313,6 +313,6 @@ func TestRandomWrites(t *testing.T) {
 	}
 	t.Log(asked, "asked", missed, "missed", codes)
 	if missed > 1+asked/10 {
-		t.Errorf("in %d of %d runs what was said did not do", missed, asked)
+		sweep.MissedTarget(t, "in %d of %d runs the advice was not enough", missed, asked)
 	}
 }

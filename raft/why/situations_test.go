@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
@@ -133,6 +134,6 @@ func TestSituations(t *testing.T) {
 	}
 	t.Log(asked, "asked", wrong, "wrong")
 	if wrong > asked/200 {
-		t.Errorf("%d of %d answers do not hold", wrong, asked)
+		sweep.MissedTarget(t, "%d of %d answers do not hold", wrong, asked)
 	}
 }

@@ -134,7 +134,7 @@ func TestSchedulesOfMessages(t *testing.T) {
 	t.Logf("before the faults ended, ours and etcd's: leaders %v, entries committed %v, configurations %v, snapshots %v", elected, committed, confs, installed)
 	for i := range 2 { // schedules in which nothing happens would prove nothing
 		if elected[i] < *schedules/4 || committed[i] < *schedules/4 || confs[i] < *schedules/20 || installed[i] < *schedules/80 {
-			t.Errorf("hardly anything happens")
+			sweep.MissedTarget(t, "hardly anything happens")
 		}
 	}
 }
@@ -154,7 +154,7 @@ func TestSchedulesInLockstep(t *testing.T) {
 	}
 	t.Logf("%d leaders, %d entries committed", leaders, committed)
 	if leaders < *schedules/4 || committed < *schedules/4 {
-		t.Errorf("hardly anything happens: %d leaders, %d entries", leaders, committed)
+		sweep.MissedTarget(t, "hardly anything happens: %d leaders, %d entries", leaders, committed)
 	}
 }
 

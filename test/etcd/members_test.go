@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 )
 
@@ -70,7 +71,7 @@ func TestChangingMembersInLockstep(t *testing.T) {
 	}
 	t.Logf("%d leaders, %d entries committed, %d configurations, %d snapshots", leaders, committed, confs, installed)
 	if leaders < *schedules/4 || committed < *schedules/2 || confs < *schedules/8 || installed < *schedules/8 {
-		t.Errorf("hardly anything happens")
+		sweep.MissedTarget(t, "hardly anything happens")
 	}
 }
 

@@ -222,9 +222,12 @@ func texts(t *testing.T, picture string) []extent {
 		}
 		width := 0.0
 		for _, r := range text.Said {
-			if r >= 0x2e80 { // Chinese characters are wider
+			switch {
+			case r >= 0x2e80: // Chinese characters are wider
 				width += text.Size
-			} else {
+			case strings.ContainsRune(".,: ", r):
+				width += 0.28 * text.Size
+			default:
 				width += latin * text.Size
 			}
 		}

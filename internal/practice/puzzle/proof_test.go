@@ -14,7 +14,7 @@ import (
 	"raftplayground/web/i18n"
 )
 
-var exercises = flag.Int("exercises", 120, "how many exercises of each kind TestProof checks")
+var exercises = flag.Int("exercises", sweep.Size(120), "how many exercises of each kind TestProof checks")
 
 var english = i18n.For(i18n.English)
 
@@ -46,7 +46,7 @@ func prove(t *testing.T, e *practice.Exercise) {
 
 // The independent checker agrees with every answer, and every witness shows what it claims.
 func TestProof(t *testing.T) {
-	count := sweep.Size(*exercises)
+	count := *exercises
 	if testing.Short() {
 		count = 2 * practice.Levels
 	}

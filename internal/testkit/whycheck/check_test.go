@@ -23,7 +23,7 @@ const usualAnswers = 4000
 
 var (
 	answers   = flag.Int("answers", usualAnswers, "how many answers to check")
-	firstSeed = flag.Uint64("first-seed", sweep.FirstSeed[uint64](1), "the seed of the first scenario")
+	firstSeed = sweep.SeedFlag[uint64]("first-seed", 1, "the seed of the first scenario")
 	show      = flag.String("show", "", "log the answers that contain a claim with this code, or all")
 )
 
@@ -186,18 +186,18 @@ func TestRandomAnswers(t *testing.T) {
 		})
 	}
 	t.Logf("%+v", total)
-	if *firstSeed == 1 && *answers >= usualAnswers { // another sample would need other rare runs
+	if sweep.IsUsual() && *answers >= usualAnswers { // another sample would need other rare runs
 		t.Run("every text has a condition", texts.finish)
 	}
 	if total.doubted*500 > total.answers {
-		t.Errorf("the checker doubts the search in %d of %d answers, want at most 0.2%%", total.doubted, total.answers)
+		sweep.MissedTarget(t, "the checker doubts the search in %d of %d answers, want at most 0.2%%", total.doubted, total.answers)
 	}
 	if total.unknown*50 >= total.stuck {
-		t.Errorf("the cause is unknown in %d of %d stuck situations, want under 2%%", total.unknown, total.stuck)
+		sweep.MissedTarget(t, "the cause is unknown in %d of %d stuck situations, want under 2%%", total.unknown, total.stuck)
 	}
 	for _, q := range why.Questions() {
 		if asked[string(q)] == 0 || asked[string(sim.MultiPaxos)+string(q)] == 0 {
-			t.Errorf("question %q wasn't asked about both algorithms", q)
+			sweep.MissedTarget(t, "question %q wasn't asked about both algorithms", q)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
@@ -68,7 +69,7 @@ func TestCausesDuringMaintenance(t *testing.T) {
 					t.Fatal(err)
 				}
 				report, err := s.Check(encode(t, a))
-				problems := report.False
+				problems := slices.Concat(report.False, report.FailedAdvice)
 				if a.Question == why.Change && a.Code == "removed" && a.Lead.Code == "leaderChange" {
 					if recorded++; len(a.Causes) != 1 || a.Causes[0].Code != "membership" {
 						problems = append(problems, "the removal isn't the only cause")
@@ -84,7 +85,8 @@ func TestCausesDuringMaintenance(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d answers, %d with a replay, %d about a removed leader", asked, replayed, recorded); replayed == 0 || recorded == 0 {
-		t.Error("the sample lacks one of these kinds")
+	t.Logf("%d answers, %d with a replay, %d about a removed leader", asked, replayed, recorded)
+	if replayed == 0 || recorded == 0 {
+		sweep.MissedTarget(t, "want answers with a replay and about a removed leader, got %d and %d", replayed, recorded)
 	}
 }

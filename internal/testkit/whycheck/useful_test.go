@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/testkit/sweep"
 	"raftplayground/internal/testkit/whycheck"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
@@ -192,6 +193,6 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 	slices.Sort(lengths)
 	t.Logf("%s\nwords before Details: median %d, 95th percentile %d", &table, lengths[len(lengths)/2], lengths[len(lengths)*95/100])
 	if all := scores["all"]; all.hits*100 < all.asked*95 {
-		t.Errorf("the planted cause is named in %v of the answers, want at least 95%%", all)
+		sweep.MissedTarget(t, "the planted cause is named in %v of the answers, want at least 95%%", all)
 	}
 }

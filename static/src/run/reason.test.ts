@@ -6,7 +6,7 @@ import test from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
 import { isShort } from "../testkit/short";
-import { firstSeed } from "../testkit/sweep";
+import { firstSeed, missedTarget } from "../testkit/sweep";
 import type { Entry, Event, Message, Server, State } from "../wire/protocol";
 import { type Copies, copiesOf, pendingWrite } from "./copies";
 import * as fixtures from "./fixtures";
@@ -130,7 +130,7 @@ test("a reason names the servers that really stored, voted or are cut off, howev
     }
   }
   t.diagnostic(JSON.stringify(counts));
-  assert.ok(Object.values(counts).every((count) => count > 0));
+  if (Object.values(counts).includes(0)) missedTarget(t, `a kind of reason never occurs: ${JSON.stringify(counts)}`);
 });
 
 test("a server knows the last message from each other server since its last crash, also after a rewind", {

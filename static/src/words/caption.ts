@@ -39,7 +39,14 @@ const stated: Partial<Record<Headline, RegExp>> = {
 /** The kind of line that says all that its headline does, and more. */
 const restating: Partial<Record<Headline, Line["kind"]>> = { caughtUp: "caughtUp", led: "won", unseated: "won" };
 
-export function captionOf(past: Past, from: Micros, until: Micros, words: Translator): Caption {
+/** Returns the fullest caption that has at most `limit` characters. */
+export function captionOf(
+  past: Past,
+  from: Micros,
+  until: Micros,
+  words: Translator,
+  limit: number = limits.caption,
+): Caption {
   const tellAt = (at: Micros): ToldStory => storyteller(words, true)(past, past.reached(at), past.stateAt(at));
   const { facts, title, lines, point, tally } = tellAt(until);
   const factOf = (line: ToldLine): Line | undefined => facts.lines[lines.indexOf(line)];
@@ -101,7 +108,7 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
     { action, headline, detail: "" },
     { action: "", headline: "", detail: told(detail) },
   ];
-  const fits = (one: Texts): boolean => captionText(one) !== "" && captionText(one).length <= limits.caption;
+  const fits = (one: Texts): boolean => captionText(one) !== "" && captionText(one).length <= limit;
   const texts = versions.find(fits) ?? { action: "", headline, detail: "" };
   return { ...texts, actedAt: acts.at(-1)?.event.at ?? 0 };
 }

@@ -14,7 +14,8 @@ import { Chronicle } from "../run/story/chronicle";
 import type { Line } from "../run/story/plot";
 import { isShort } from "../testkit/short";
 import { type Run, verdicts } from "../testkit/story-conditions";
-import { firstSeed } from "../testkit/sweep";
+import { firstSeed, missedTarget } from "../testkit/sweep";
+import { limits } from "../wire/story";
 import { captionOf, captionText } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
@@ -136,12 +137,13 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       }
       if (/^(crash|restart|freeze|thaw)/.test(line.kind) && run.moments[i + 1]?.at !== now.at) {
         const { action } = captionOf(past, 0, now.at, english);
+        const whole = captionOf(past, 0, now.at, english, Infinity);
         const isTogether = (sentence: string): boolean => (line.servers ?? []).every((one) => sentence.includes(one));
-        // A caption leaves out all of its actions if several of them exceed its length.
-        const isOverfull = action === "" && lines.filter(({ isDeed }) => isDeed).length > 2;
+        // A caption leaves out all of its actions if they exceed its length.
+        const isOverfull = action === "" && captionText(whole).length > limits.caption;
         report(
           "a caption names in one sentence the servers that change together",
-          isOverfull || action.split(". ").some(isTogether),
+          (isOverfull ? whole.action : action).split(". ").some(isTogether),
           () => `${where()}: ${action}`,
         );
       }
@@ -240,8 +242,7 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   assert.equal(runs, randomRuns);
   const texts = Object.keys({ ...en, ...enPaxos }).flatMap(conditionOf);
   const unchecked = texts.filter((kind) => !kinds.has(kind) && ![...labels, ...wordings].includes(kind));
-  if (firstSeed(0) === 0)
-    assert.deepEqual(unchecked, [], "each text needs a condition, and an experiment that shows the text");
+  if (unchecked.length > 0) missedTarget(t, `these texts need a condition, and a run that shows them: ${unchecked}`);
   const golden = "src/words/testdata/cards.txt";
   if (process.env["UPDATE"]) writeFileSync(golden, cards);
   const [got, want] = [cards.split("\n"), readFileSync(golden, "utf8").split("\n")];

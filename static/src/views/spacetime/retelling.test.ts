@@ -9,7 +9,7 @@ import { lastIndex } from "../../run/logs";
 import { workingLeader } from "../../run/reach";
 import { reduce } from "../../run/reducer";
 import { isShort } from "../../testkit/short";
-import { firstSeed } from "../../testkit/sweep";
+import { firstSeed, isUsual, missedTarget } from "../../testkit/sweep";
 import type { Command, Event, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -191,10 +191,14 @@ test("the folded timeline of seeded runs", { skip: isShort }, async (t) => {
 
   for (const [name, script] of Object.entries(scripts)) {
     for (let seed = firstSeed(1); seed < firstSeed(1) + 3; seed++) {
-      await t.test(`${name}, seed ${seed}`, async () => {
+      await t.test(`${name}, seed ${seed}`, async (t) => {
         const run = new Run(ask, (await ask({ seed, servers: 5, keyframe: true })).state);
         await run.do(undefined, 1000);
-        await script(run);
+        // A script expects particular labels, but which of them have room depends on the run.
+        await script(run).catch((error: unknown) => {
+          if (isUsual() || !(error instanceof assert.AssertionError)) throw error;
+          missedTarget(t, error.message);
+        });
         const screens = run.screens();
         for (const screen of screens) checkScreen(run, screen);
         for (const overview of run.screens(64, 14)) {

@@ -25,7 +25,7 @@ import {
 import { type Action, carries, cutsIn, lookOf, RunFacts, requestText, type Stretch } from "../../testkit/run-facts";
 import { isShort } from "../../testkit/short";
 import type { Run } from "../../testkit/story-conditions";
-import { firstSeed, sweepSize } from "../../testkit/sweep";
+import { firstSeed, missedTarget, sweepSize } from "../../testkit/sweep";
 import type { ClusterAction } from "../../wire/action-table";
 import { en, enPaxos, inPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
@@ -322,11 +322,7 @@ test("all that the timeline and the playback bar draw agrees with Go's facts", {
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
   assert.equal(runs, wanted);
-  const isUsual = seed === 0;
-  if (isUsual)
-    assert.deepEqual(
-      expected?.filter((kind) => !kinds.has(kind)),
-      [],
-      "no run shows these",
-    );
+  assert.ok(expected);
+  const missing = expected.filter((kind) => !kinds.has(kind));
+  if (missing.length > 0) missedTarget(t, `no run shows these: ${missing}`);
 });
