@@ -72,7 +72,7 @@ func TestSentencesFollowTheResult(t *testing.T) {
 		"regions?runs=50&series=write":                           "regions.result regions.result.assumes",
 		"regions?runs=5&series=write":                            "regions.result.tie",
 		"flapping-link?runs=105&series=raft,prevote,checkquorum": "availability.result.higher availability.result.lower flapping-link.result.elections",
-		"flapping-link?runs=10&series=raft,prevote&timeout=500":  "availability.result.none flapping-link.result.assumes",
+		"flapping-link?runs=10&series=prevote,both&timeout=500":  "availability.result.none flapping-link.result.assumes",
 		"packet-loss?runs=50&series=raft,checkquorum":            "availability.result.unclear availability.result.worst",
 		"figure16-bottom?runs=50&series=12-24":                   "paper.result.slowest.unlike paper.result.assumes",
 		"figure16-bottom?runs=1000&series=12-24":                 "paper.result.slowest",

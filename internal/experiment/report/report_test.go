@@ -77,6 +77,10 @@ func variety(t *testing.T) (all []experiment.Result) {
 	for _, name := range []string{"packet-loss", "flapping-link"} {
 		all = append(all, invented(t, name, "", slices.Repeat([]float64{100}, 25)...))
 	}
+	reversing := slices.Repeat([]float64{100, 100, 100, 100, 90, 20, 40, 60, 0, 0}, 5)
+	for _, name := range []string{"packet-loss", "flapping-link"} {
+		all = append(all, invented(t, name, "series=raft,prevote", reversing...))
+	}
 	return append(all, invented(t, "figure16-bottom", "series=12-24", slices.Repeat([]float64{30}, 1000)...))
 }
 
@@ -214,6 +218,7 @@ func TestAnswersNameTheirConditionAndIncludeTheWinner(t *testing.T) {
 		{
 			invented(t, "packet-loss", "links=all&series=raft,prevote,checkquorum,both", loss...),
 			"Median availability when all links lose 40% of their messages. Raft's options differ most at this loss rate. " +
+				"But part of the ranking reverses at 60% loss, where the median is 10% with PreVote and 0% with both options. " +
 				"With up to 20% loss, the median is 100% with every option. | 52% Raft [] | 20% Raft + PreVote [] | " +
 				"52% Raft + CheckQuorum [no clear difference from Raft] | 87% Raft + both []",
 		},
