@@ -26,11 +26,11 @@ func TestTraceExplainsServerLogs(t *testing.T) {
 		"infra2 → infra3, term 8\n    A disk sync on infra2 took 3 s",
 		"infra2: slow fdatasync took=3.016180948s",
 		"infra1 and infra3 voted for infra2.",
-		"What these logs can't show:",
+		"What these logs can't show:\n    These logs don't show how long there was no leader in total.\n",
 		"At the end of the logs:\n    The logs end with infra3 as the leader.\n    | ",
 		"infra1 → infra2, term 3, after about 900 ms without a leader\n",
-		"\nThe logs show 6 leader changes. These logs don't show how long there was no leader in total. " +
-			"The logs end with infra3 as the leader. In one of the changes: A disk sync",
+		"\nThe logs show 6 leader changes. In one of the changes: A disk sync on infra2 took 3 s at the time of the election. " +
+			"The logs end with infra3 as the leader.\n",
 	} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("the report lacks %q:\n%s", want, got.stdout)

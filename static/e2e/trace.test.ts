@@ -71,8 +71,8 @@ test("each tool has an example, and the sample lines are a correct trace", async
   await page.reload();
   await page.getByRole("link", { name: words("ui.trace.logs.what") }).click();
   await example.click();
-  await page.locator("#server-logs h1", { hasText: "The logs show" }).waitFor();
-  await page.locator("#server-logs .history", { hasText: "disk sync on infra2" }).waitFor();
+  await page.locator("#server-logs h1", { hasText: /^The logs show .* disk sync on infra2/ }).waitFor();
+  await page.locator("#server-logs .history", { hasText: "The logs end with infra3" }).waitFor();
   await page.locator('[data-cause="slowDisk"] details[open]').waitFor();
   await page.reload();
 });

@@ -232,8 +232,9 @@ type account struct {
 	Opening        []Statement
 	Finding        *struct {
 		Statement
-		Group string
-		Tally *Statement
+		Group          string
+		ExplainsChange bool
+		Tally          *Statement
 	}
 	Next    *Statement
 	Aliases []struct {
@@ -309,6 +310,10 @@ func (a *account) summary(names aliases) string {
 		if f.Tally != nil {
 			f.Tally.Fields["text"] = f.Message
 			finding = []string{sentence(logKeys+"headline."+f.Tally.Code, f.Tally.Fields)}
+		}
+		if f.ExplainsChange && a.Downtime == nil {
+			count = append(count, finding...)
+			finding = nil
 		}
 	}
 	first, second := ending, count

@@ -86,6 +86,7 @@ export type Warning =
   | "diskError"
   | "clockDrift"
   | "start"
+  | "restart"
   | "shutdown"
   | "crash"
   | "removed"
@@ -113,6 +114,8 @@ export type Note =
   | "lastHeard";
 
 export type Limit =
+  | "noDuration"
+  | "noTotal"
   | "unconnected"
   | "electionsOnly"
   | "noLineForKill"
@@ -219,6 +222,8 @@ export type ClusterAccount = {
 
 export type MainFinding = Phrase<Cause | Warning> & {
   readonly group: "cause" | "warning";
+  /** Whether it is the cause of a leader change, and the logs don't leave that cause open. */
+  readonly explainsChange: boolean;
   /** With several leader changes: the sentence around the finding, which says how many share its cause. */
   readonly tally?: Phrase<"including" | "several" | "all">;
 };
@@ -228,13 +233,16 @@ export type Alias = Phrase<"only" | "some" | "file" | "section" | "line"> & { re
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
   readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
-  /** How long the leader changes left the cluster without a leader. Null if there were none, or only transfers. */
-  readonly downtime: Phrase<"single" | "total" | "partly" | "unknown"> | null;
+  /** How long the leader changes left the cluster without a leader. Null unless the logs show all of that time. */
+  readonly downtime: Phrase<"single" | "total"> | null;
   /** Whether the report starts with `headline` and `downtime`, rather than with `opening`. */
   readonly leadsWithCount: boolean;
   /** The statements about the end of the logs that belong in the summary. */
   readonly opening: readonly Phrase<Ending>[];
-  /** It replaces the headline, unless that counts leader changes or comes first. */
+  /**
+   * It replaces the headline, unless that counts leader changes or comes first. If it explains a change, it takes the place of
+   * a missing `downtime`.
+   */
   readonly finding: MainFinding | null;
   /** Which log to fetch, if these don't settle the cause. */
   readonly next: Phrase<"servers" | "leader" | "host" | "whole" | "format"> | null;

@@ -6,8 +6,9 @@ import { slackOf } from "./clocks";
 import { isRebuilt } from "./elections";
 import type { Entry } from "./fact";
 import { notesOf } from "./notes";
+import { startsOnlyRaft } from "./restarts";
 import type { Scene } from "./scene";
-import { after, is, isCampaign, lookback, margin, minStall, namesLeader, withoutOutdated } from "./scene";
+import { after, is, isCampaign, lookback, margin, minStall, namesLeader, stampOf, withoutOutdated } from "./scene";
 import type { Verdict } from "./symptoms";
 import { failedCampaign, seenFromOutside } from "./symptoms";
 import { clockText, durationText } from "./time";
@@ -50,10 +51,10 @@ function verdictOf(scene: Scene): Verdict {
   );
 }
 
-/** A line without a timestamp has that of the next line. At the end of a log, it is known by its place: see aliasesOf. */
-function timeOf({ stamp, index, line }: Entry, log: readonly Entry[]): string {
-  const known = stamp ?? log.find((entry) => entry.index >= index && entry.stamp !== undefined)?.stamp;
-  return known === undefined ? `:${line}` : clockText(known);
+/** At the end of a log, a line without a timestamp is known by its place: see aliasesOf. */
+function timeOf(entry: Entry, log: readonly Entry[]): string {
+  const known = stampOf(entry, log);
+  return known === undefined ? `:${entry.line}` : clockText(known);
 }
 
 function transfer({ previous, next, own, exit, campaign, end, start }: Scene): Verdict | undefined {
@@ -152,8 +153,7 @@ function resignation(scene: Scene): Verdict | undefined {
     const wasRunning = own.some(({ time }) => time > end + margin && time < exit.time - lookback);
     const lost = recent.find((entry) => is("unreachable")(entry) && entry.peer === old);
     const isQuiet = last === undefined || !wasRunning;
-    // Vault also creates its Raft instance without restarting. A new process prints a banner first.
-    const code = exit.parsed.message.includes("creating Raft") ? "raftRestart" : "restart";
+    const code = startsOnlyRaft(exit) ? "raftRestart" : "restart";
     if (!isQuiet) return undefined;
     const time = timeOf(exit, own);
     const starts = code === "restart" ? jointRestarts(scene, exit) : [];

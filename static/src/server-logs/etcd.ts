@@ -89,6 +89,12 @@ const library: readonly Rule[] = [
     "ID \\[term: \\d+\\] ignored a Msg(?:App|Heartbeat|Snap) message with lower term from ID \\[term: N\\]",
     ([self, peer, term]) => ({ kind: "lateMessage", self, peer, term: termOf(term) }),
   ),
+  // Without pre-vote, a server that campaigned alone is many terms ahead of those that return.
+  rule(
+    " with lower term from ",
+    "ID \\[term: \\d+\\] ignored a MsgVote message with lower term from ID \\[term: N\\]",
+    ([self, peer, term]) => ({ kind: "context", self, peer, refusedTerm: termOf(term) }),
+  ),
   rule(" received ", "ID received (?:MsgVoteResp|vote) from ID at term N", ([self, peer, term]) => ({
     kind: "voteReceived",
     self,
@@ -100,11 +106,13 @@ const library: readonly Rule[] = [
     "ID POSITION rejected \\w+ from ID POSITION",
     ([self, term, index, peer, itsTerm, itsIndex], message) => {
       const vote = /vote: (\w+)\] rejected MsgVote/.exec(message)?.[1] ?? "0";
-      if (vote !== "0" && vote !== peer) return { kind: vote === self ? "rival" : "alreadyVoted", self, peer };
+      const refusedTerm = termOf(/rejected MsgVote .* at term (\d+)(?![\d>])/.exec(message)?.[1]);
+      const refusal = { self, peer, refusedTerm };
+      if (vote !== "0" && vote !== peer) return { kind: vote === self ? "rival" : "alreadyVoted", ...refusal };
       const behind = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
       // An entry from the election's own term means that the election was over when the request arrived.
-      const isOver = term === /rejected MsgVote .* at term (\d+)/.exec(message)?.[1];
-      return { kind: behind > 0 && !isOver ? "staleLog" : "context", self, peer };
+      const isOver = Number(term) === refusedTerm;
+      return { kind: behind > 0 && !isOver ? "staleLog" : "context", ...refusal };
     },
   ),
   rule(" request to ", "ID POSITION sent \\w+ request to ID at", ([self, , , peer]) => ({

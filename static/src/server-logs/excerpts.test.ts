@@ -104,27 +104,27 @@ test("a leader's name and its address are one server", () => {
   );
 });
 
-function history(account: Account | undefined): string {
+function summary(account: Account | undefined): string {
   assert.ok(account);
   const sentences = sentencesOf(account, translator(en, "en"));
-  return sentences.history ?? sentences.headline ?? "";
+  return [sentences.headline, sentences.history].join(" ");
 }
 
 test("a restart without a time is known by its line", () => {
   const [log = ""] = sample("vault-text");
-  assert.match(history(read(`${log.split("\n").slice(0, 31).join("\n")}\n`)), /started again at line 30\./);
+  assert.match(summary(read(`${log.split("\n").slice(0, 31).join("\n")}\n`)), /started again at line 30\./);
 });
 
 test("the cause of one leader change isn't given for all", () => {
-  assert.match(history(read(...sample("etcd-json"))), /In one of the changes: A disk sync/);
-  assert.match(history(read(...sample("etcd-text"))), /2 of the changes were like this one: .* higher term/);
+  assert.match(summary(read(...sample("etcd-json"))), /In one of the changes: A disk sync/);
+  assert.match(summary(read(...sample("etcd-text"))), /2 of the changes were like this one: .* higher term/);
   const round = [
     "[INFO]  storage.raft: entering leader state",
     "[WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
     "[INFO]  storage.raft: entering follower state",
   ];
   const flapping = timed(...round.slice(1), ...round, ...round);
-  assert.match(history(flapping), /All of the changes were like this one: This server lost contact with a majority/);
+  assert.match(summary(flapping), /All of the changes were like this one: This server lost contact with a majority/);
 });
 
 const timed = (...lines: string[]): Account | undefined =>
@@ -168,7 +168,7 @@ test("an election answers an earlier complaint that there is no leader", () => {
     '[ERROR] agent.anti_entropy: failed to sync remote state: error="No cluster leader"',
     "[INFO]  agent.server: New leader elected: payload=consul2",
   );
-  assert.doesNotMatch(history(account), /No cluster leader/);
+  assert.doesNotMatch(summary(account), /No cluster leader/);
 });
 
 test("a shortened log invents no server, and has the election's winner as the leader", () => {

@@ -91,6 +91,8 @@ export type Fact = {
   /** For `hasLeader`: that leader, if the line names it. */
   readonly leader?: string | undefined;
   readonly term?: number | undefined;
+  /** The term of a vote request from `peer` that the server rejected or ignored. A pre-vote has none. */
+  readonly refusedTerm?: number | undefined;
   readonly role?: LoggedRole;
   /** Whether `term` was taken from an earlier line. */
   readonly inferred?: boolean;
@@ -104,6 +106,8 @@ export type Fact = {
   readonly connected?: boolean;
   /** For `start`: whether the server drops all other members from its configuration. */
   readonly forced?: boolean;
+  /** For `start`: whether the line is the first of a start, and the log shows the server running before it. */
+  readonly isRestart?: boolean;
   /** For `alarm` and `disarmed`: its name, such as NOSPACE. */
   readonly alarm?: string | undefined;
   readonly duration?: number | undefined;

@@ -48,6 +48,20 @@ test("every recognized line of the samples is quoted by a report about that line
   assert.ok(tried > 500, `only ${tried} lines`);
 });
 
+test("a restart is told apart from a server's first start", () => {
+  const restartsIn = (...logs: string[]) => {
+    const restarts = read(...logs)?.clusters[0]?.warnings.filter(({ code }) => code === "restart") ?? [];
+    return restarts.map(({ fields }) => `${fields["server"]} ${fields["n"]} ${fields["time"]}`);
+  };
+  assert.deepEqual(restartsIn(...sample("outages/followers-killed")), [
+    "m1 1 2027-01-04 11:30:33.026",
+    "m2 1 2027-01-04 11:30:32.944",
+  ]);
+  assert.deepEqual(restartsIn(...sample("outages/follower-cut-off")), []);
+  // Initializing Vault starts only Raft again, and a banner has the time of the next line.
+  assert.deepEqual(restartsIn(...sample("vault-text")), ["vault2 1 2026-12-26 02:47:24.335"]);
+});
+
 test("the vote was split only if those who refused were candidates too", () => {
   const rival = (id: string): string =>
     `I | raft: a1 [logterm: 2, index: 9, vote: a1] rejected MsgVote from ${id} [logterm: 2, index: 8] at term 3`;

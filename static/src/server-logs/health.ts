@@ -4,7 +4,7 @@
 import type { Change, Warning, WarningAccount } from "./account";
 import { displayText, fieldOf } from "./entry";
 import type { Entry, Kind } from "./fact";
-import { margin } from "./scene";
+import { margin, stampOf } from "./scene";
 import { severityOf } from "./severity";
 import { clockText, durationText } from "./time";
 
@@ -93,7 +93,8 @@ export function uncovered(entries: readonly Entry[], changes: readonly Change[],
 }
 
 function warningOf(entry: Entry): Warning {
-  const { kind, failure, peer } = entry.fact ?? {};
+  const { kind, failure, peer, isRestart } = entry.fact ?? {};
+  if (isRestart) return "restart";
   if (failure !== undefined && peer !== undefined) return failures[failure];
   if (kind === "lateHeartbeat" && lengthOf(entry) === 0) return "missedTick";
   const code = ruleOf(entry)?.[0] ?? "other";
@@ -122,10 +123,11 @@ export function summaryOf(
   cited: readonly Entry[] = lines,
 ): Summary {
   const [first] = lines;
+  const stamp = first?.fact?.isRestart ? stampOf(first, first.server?.entries ?? []) : first?.stamp;
   const fields: Record<string, string | number | readonly string[]> = {
     server,
     n: lines.length,
-    time: first?.stamp === undefined ? "" : clockText(first.stamp),
+    time: stamp === undefined ? "" : clockText(stamp),
   };
   if (needs.servers.test(code)) fields["servers"] = [...new Set(lines.map(peerOf))];
   if (needs.duration.test(code)) fields["duration"] = durationText(lengthOf(first));

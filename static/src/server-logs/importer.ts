@@ -14,11 +14,12 @@ import { endingOf, isFiltered, openingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
-import { downtimeOf, leadsWithCount } from "./incident";
+import { downtimeLimits, downtimeOf, leadsWithCount } from "./incident";
 import { LogFile } from "./log-file";
 import { isLeaderChange, mainFinding } from "./main-finding";
 import { outageOf } from "./outage";
 import { hasAllVoters, replayOf } from "./replay";
+import { markRestarts } from "./restarts";
 import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
 import { clockText, durationText } from "./time";
@@ -118,6 +119,7 @@ export class Importer {
     for (const server of servers) {
       fillWins(server);
       fillTerms(server);
+      markRestarts(server);
     }
     // Terms, leaders and causes carry over only between servers that the lines connect.
     const groups = connectedGroups(servers).filter((group) => group.some(({ entries }) => entries.length > 0));
@@ -134,10 +136,16 @@ export class Importer {
       servers.findIndex((server) => server.name === name) + 1 || servers.length + 1;
     const byServer = (lines: readonly Entry[]): [string, Entry[]][] =>
       groupBy(lines, this.#ownerOf).sort((a, b) => rankOf(a) - rankOf(b));
-    const warnings = [
+    const summaries = [
       ...byServer(recognized).flatMap(([name, own]) => warningsOf(name, own)),
       ...byServer(entries.concat(ownerless)).flatMap(([name, own]) => frequentWarnings(name, own)),
     ];
+    const warnings = summaries.map(({ code, fields, evidence: cited, ...rest }) => {
+      const evidence = cited.map((entry) => this.#lineOf(entry));
+      // A line without a timestamp is known by its place.
+      const time = fields["time"] || `${evidence[0]?.file}:${evidence[0]?.line}`;
+      return { ...rest, code, fields: { ...fields, time }, example: exampleOfWarning(code), evidence };
+    });
     const isWhole = changes.some((change) => isLeaderChange(change) || change.cause.code === "startup");
     const excerpt: Phrase<Limit>[] = isWhole ? [] : [{ code: "excerpt", fields: {} }];
     return {
@@ -157,13 +165,14 @@ export class Importer {
         term: pair[0].term ?? 0,
         evidence: pair.map(({ entry }) => this.#lineOf(entry)),
       })),
-      warnings: warnings.map(({ code, fields, evidence: cited, ...rest }) => {
-        const evidence = cited.map((entry) => this.#lineOf(entry));
-        // A line without a timestamp is known by its place.
-        const time = fields["time"] || `${evidence[0]?.file}:${evidence[0]?.line}`;
-        return { ...rest, code, fields: { ...fields, time }, example: exampleOfWarning(code), evidence };
-      }),
-      limits: [...unconnected(groups), ...excerpt, ...ignored, ...limitsOf(cluster, entries, shifts)],
+      warnings,
+      limits: [
+        ...unconnected(groups),
+        ...downtimeLimits({ changes, warnings }),
+        ...excerpt,
+        ...ignored,
+        ...limitsOf(cluster, entries, shifts),
+      ],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
   }

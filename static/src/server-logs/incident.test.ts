@@ -13,7 +13,10 @@ function title(...logs: string[]): string | undefined {
 const changesIn = (logs: string[]) => read(...logs)?.clusters.flatMap(({ changes }) => changes) ?? [];
 const outagesIn = (logs: string[]) => changesIn(logs).flatMap(({ outage }) => (outage ? outage.length / 1000 : []));
 
-const unknown = "These logs don't show how long there was no leader";
+const disclaimersIn = (logs: string[]) =>
+  read(...logs)?.clusters.flatMap(({ limits }) =>
+    limits.flatMap(({ code }) => /^no(Duration|Total)$/.exec(code)?.[0] ?? []),
+  );
 
 /** The seconds in which a client could not write are in testdata/README.md. */
 const runs = {
@@ -25,9 +28,20 @@ const runs = {
     [15.7],
     "The logs show 1 leader change. According to the logs, there was no leader for about 13.8 s.",
   ],
-  "freeze-then-crash": [[27.6, 2.1], `The logs show 2 leader changes. ${unknown} in total.`],
-  "all-frozen": [[17.7], `The logs show 1 leader change. ${unknown}.`],
-  "follower-frozen": [[16.5], `The logs show 1 leader change. ${unknown}.`],
+  "vote-refused": [[19.7], "The logs show 1 leader change. According to the logs, there was no leader for about 19 s."],
+  "vote-ignored": [
+    [19],
+    "The logs show 2 leader changes. In one of the changes: m2 lost contact with a majority of the servers, and stepped down.",
+    "noTotal",
+  ],
+  "freeze-then-crash": [
+    [27.6, 2.1],
+    "The logs show 2 leader changes. In one of the changes: m1 went down and started again at 2027-01-04 11:26:42.019. These logs show no shutdown.",
+    "noTotal",
+  ],
+  // These two leave the cause open, so it stays out of the title.
+  "all-frozen": [[17.7], "The logs show 1 leader change.", "noDuration"],
+  "follower-frozen": [[16.5], "The logs show 1 leader change.", "noDuration"],
   "follower-cut-off": [[], "The logs show no leader change."],
 } as const;
 
@@ -41,11 +55,12 @@ function* damagedCopies(log: string): Iterable<string> {
   for (let i = 1; i < lines.length; i += 7) yield* [lines.slice(i).join("\n"), lines.slice(0, i).join("\n")];
 }
 
-for (const [name, [measured, expected]] of Object.entries(runs)) {
+for (const [name, [measured, expected, ...disclaimers]] of Object.entries(runs)) {
   const logs = sample(`outages/${name}`);
 
-  test(`${name}: the title counts the changes, and gives a duration only if the logs show all of it`, () => {
+  test(`${name}: the title counts the changes, and gives their total duration or else a cause`, () => {
     assert.equal(title(...logs), expected);
+    assert.deepEqual(disclaimersIn(logs), disclaimers);
   });
 
   test(`${name}: a log that is cut, shifted or missing gives no false duration`, () => {
@@ -65,6 +80,40 @@ test("a crash has a duration although the old leader's log ends with it, or the 
   const rotated = logs.map((log) => log.replace(/^.*T11:30:3[0-8].*\n|^.*T11:30:[12]\d.*\n/gm, ""));
   assert.deepEqual(outagesIn(rotated), [1.2]);
   assert.deepEqual(outagesIn(logs.map((log) => log.replace(/^.*T11:30:4[3-9].*\n/gm, ""))), [15.8, 1.2]);
+});
+
+test("a refusal ends an outage only if it answers the winner's request in the winning term, and in time", () => {
+  assert.deepEqual(outagesIn(sample("outages/vote-ignored")), [14.6]);
+  const [winner = "", voter = "", old = ""] = sample("outages/vote-refused");
+  const outagesWith = (log: string) => outagesIn([winner, voter, log]);
+  const refusal = /(rejected MsgVote from )(\w+)(.* at term )3/;
+  assert.deepEqual(outagesWith(old), [19]);
+  assert.deepEqual(outagesWith(old.replace("vote: 0] rejected", "vote: c3] rejected")), [19]);
+  assert.deepEqual(outagesWith(old.replace(refusal, "rejected MsgPreVote from $2$33")), []);
+  assert.deepEqual(outagesWith(old.replace(refusal, "$1$2$32")), []);
+  assert.deepEqual(outagesWith(old.replace(refusal, "$1c3$33")), []);
+  // The old leader was cut off for another half minute, while the others had a leader.
+  const late = (log: string): string => log.replace(/19:25:50/g, "19:26:20");
+  assert.deepEqual(outagesWith(late(old)), []);
+});
+
+test("a refusal that is logged just after the win ends an outage too", () => {
+  const logs = sample("outages/vote-ignored").map((log) => log.replace(/59\.440Z(?=.*ignored a MsgVote)/, "59.600Z"));
+  assert.deepEqual(outagesIn(logs), [14.7]);
+});
+
+test("the summary states the cause once, whether or not the title has it", () => {
+  for (const [name, cause] of [
+    ["etcd-json", "A disk sync"],
+    ["etcd-two-killed", "stepped down"],
+    ["outages/all-frozen", "closed just before"],
+    ["outages/vote-refused", "lost contact"],
+  ] as const) {
+    const account = read(...sample(name));
+    assert.ok(account);
+    const { headline, history } = sentencesOf(account, translator(en, "en"));
+    assert.equal(`${headline} ${history}`.split(cause).length, 2, `${headline} ${history}`);
+  }
 });
 
 test("trouble that isn't over stays in the title", () => {

@@ -1,6 +1,6 @@
 // Decides what the report says first: how often the leader changed, and for how long there was none.
 
-import type { Account, Cause, ClusterAccount, Ending, WarningAccount } from "./account";
+import type { Account, Cause, Change, ClusterAccount, Ending, Limit, Phrase, WarningAccount } from "./account";
 import { isLeaderChange } from "./main-finding";
 import { durationText } from "./time";
 
@@ -18,19 +18,26 @@ function mayBeOutage({ code, longest }: WarningAccount): boolean {
   return code === "timeout" || code === "missedTick" || (isStall && longest >= longStall);
 }
 
+const isOutage = (change: Change): boolean => isLeaderChange(change) && !transfers.includes(change.cause.code);
+
+export const isUnmeasuredOutage = (change: Change): boolean => isOutage(change) && change.outage === null;
+
+/** downtimeLimits has the reason why a cluster's outages get no total, or else is empty. */
+export function downtimeLimits({ changes, warnings }: Pick<ClusterAccount, "changes" | "warnings">): Phrase<Limit>[] {
+  const outages = changes.filter(isOutage);
+  if (outages.length === 0) return [];
+  if (outages.every(isUnmeasuredOutage)) return [{ code: "noDuration", fields: {} }];
+  const hasOtherTrouble = warnings.some(mayBeOutage) || changes.some(({ to }) => to === null);
+  return outages.some(isUnmeasuredOutage) || hasOtherTrouble ? [{ code: "noTotal", fields: {} }] : [];
+}
+
 /** A total is stated only if the logs show every part of it. */
-export function downtimeOf(clusters: readonly ClusterAccount[]): Account["downtime"] {
-  const changes = clusters.flatMap((cluster) => cluster.changes).filter(isLeaderChange);
-  const outages = changes.filter(({ cause }) => !transfers.includes(cause.code)).map(({ outage }) => outage);
-  const known = outages.filter((outage) => outage !== null);
-  if (outages.length === 0) return null;
-  if (known.length === 0) return { code: "unknown", fields: {} };
-  const hasOtherTrouble = clusters.some(
-    (cluster) => cluster.warnings.some(mayBeOutage) || cluster.changes.some(({ to }) => to === null),
-  );
-  if (known.length < outages.length || hasOtherTrouble || clusters.length > 1) return { code: "partly", fields: {} };
-  const duration = durationText(known.reduce((sum, { length }) => sum + length, 0));
-  return { code: known.length === 1 ? "single" : "total", fields: { duration } };
+export function downtimeOf([cluster, ...others]: readonly ClusterAccount[]): Account["downtime"] {
+  if (cluster === undefined || others.length > 0 || downtimeLimits(cluster).length > 0) return null;
+  const lengths = cluster.changes.filter(isOutage).flatMap(({ outage }) => outage?.length ?? []);
+  if (lengths.length === 0) return null;
+  const duration = durationText(lengths.reduce((sum, length) => sum + length, 0));
+  return { code: lengths.length === 1 ? "single" : "total", fields: { duration } };
 }
 
 /** The count comes before the ending, unless that is the bigger news. Without a change, any trouble at the end is. */

@@ -20,6 +20,9 @@ const stops: readonly Cause[] = ["shutdown", "clusterShutdown"];
 /** Warnings that matter even in a cluster with a leader, the gravest first. */
 const grave: readonly Warning[] = ["diskError", "slowDisk", "quorumLost", "lateHeartbeat", "missedTick"];
 
+/** With the default timeouts, an ordinary election is over sooner. */
+const longOutage = 5000;
+
 /** A follower that times out this often has lost touch with the leader. */
 const repeatedCampaigns = 3;
 
@@ -118,11 +121,15 @@ function tallyOf({ cause }: Change, clusters: readonly ClusterAccount[]): Pick<M
 
 function findingOf(subject: Subject, clusters: readonly ClusterAccount[]): MainFinding | null {
   if (subject === undefined) return null;
-  if ("cause" in subject) return { group: "cause", ...subject.cause, ...tallyOf(subject, clusters) };
+  if ("cause" in subject) {
+    const explainsChange = isLeaderChange(subject) && subject.certainty.code !== "open";
+    return { group: "cause", explainsChange, ...subject.cause, ...tallyOf(subject, clusters) };
+  }
   const { code, fields, quote } = subject;
   const hasGap = Object.values(fields).flat().includes("?");
   return {
     group: "warning",
+    explainsChange: false,
     ...(hasGap ? { code: "other", fields: { ...fields, n: 1, text: quote } } : { code, fields }),
   };
 }
@@ -155,13 +162,17 @@ function nextLog(subject: Subject, clusters: readonly ClusterAccount[]): Account
   return ask([...witnesses]) ?? ask(leaders) ?? (isExcerpt ? whole : ask(about ? servers.map(({ name }) => name) : []));
 }
 
-const isStop = ({ cause }: Change): boolean => stops.includes(cause.code);
+/** A long outage often ends in a second election, whose cause mustn't hide its own. A stop loses to any other cause. */
+function weightOf({ cause, outage }: Change): number {
+  if (outage !== null && outage.length >= longOutage) return 2;
+  return stops.includes(cause.code) ? 0 : 1;
+}
 
-/** commonest returns the latest instance of the most frequent cause. A stop loses a tie with any other cause. */
+/** commonest returns an instance of the most frequent cause. Weight breaks a tie, and then the latest change wins. */
 function commonest(changes: readonly Change[]): Change | undefined {
   const counts = new Map<string, number>();
   let best: Change | undefined;
-  for (const change of [...changes.filter(isStop), ...changes.filter((one) => !isStop(one))]) {
+  for (const change of [...changes].sort((a, b) => weightOf(a) - weightOf(b))) {
     const count = (counts.get(change.cause.code) ?? 0) + 1;
     counts.set(change.cause.code, count);
     if (count >= (counts.get(best?.cause.code ?? "") ?? 0)) best = change;

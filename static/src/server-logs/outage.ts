@@ -33,13 +33,24 @@ function mayHideLeader(servers: readonly Server[], next: Election): boolean {
   return 2 * servers.filter(endsEarly).length > servers.length;
 }
 
-/** A follower may hear of the new leader much later, so only the win itself or a vote for it marks the end. */
+/**
+ * A follower may hear of the new leader much later, so only the win itself or the winner's request for a vote marks the end.
+ * The witness may refuse it: a leader that took writes after it lost its majority has the longest log.
+ */
 function endOf(next: Election, { entries }: Server, start: Entry): Entry | undefined {
-  const isVote = (entry: Entry): boolean =>
-    is("vote")(entry) && entry.peer === next.leader && entry.fact?.term === next.term;
+  const isRequest = (entry: Entry): boolean => {
+    const term = is("vote")(entry) ? entry.fact?.term : entry.fact?.refusedTerm;
+    return entry.peer === next.leader && term !== undefined && term === next.term;
+  };
   const isWin = (entry: Entry): boolean => entry === next.entry && entry.server === next.leader;
-  const lines = entries.slice(after(entries, start.index), after(entries, next.entry.index));
-  return lines.find((entry) => isWin(entry) || isVote(entry));
+  // The winner doesn't wait for every vote. But a request that was held up for long says nothing about when it won.
+  const latest = next.entry.time + slackOf(next.entry) + minStall;
+  for (let i = after(entries, start.index); i < entries.length; i++) {
+    const entry = entries[i] as Entry;
+    if (entry.time > latest) break;
+    if (isWin(entry) || isRequest(entry)) return entry;
+  }
+  return undefined;
 }
 
 function measured(start: Entry, end: Entry): Outage | undefined {

@@ -72,6 +72,11 @@ export function after(entries: readonly Entry[], index: number): number {
   return low;
 }
 
+/** A line without a timestamp, such as a banner, has that of the next line in `log`. */
+export function stampOf({ stamp, index }: Entry, log: readonly Entry[]): Entry["stamp"] {
+  return stamp ?? log.find((entry) => entry.index >= index && entry.stamp !== undefined)?.stamp;
+}
+
 /** sceneOf returns undefined if there is no next leader and no sign that the previous one was lost. */
 export function sceneOf(
   all: readonly Entry[],

@@ -133,7 +133,8 @@ test("lines in no known format are counted, and not read", () => {
   const unknown = JSON.stringify({ data: "b2 became leader at term 9" });
   const account = read(`${etcd(0, "a1 became leader at term 4")}\n${unknown}\n{"level":"info","msg":"b2 bec\n???\n`);
   assert.deepEqual(story(account), ["?>a1 4 unknown"]);
-  assert.deepEqual(account?.clusters[0]?.limits[0], { code: "unread", fields: { n: 3, where: "1.log:3" } });
+  const unread = account?.clusters[0]?.limits.find(({ code }) => code === "unread");
+  assert.deepEqual(unread?.fields, { n: 3, where: "1.log:3" });
 });
 
 test("records that lost their line breaks are read, and so is a log with only failed connections", () => {

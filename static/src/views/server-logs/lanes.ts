@@ -4,6 +4,7 @@ import type { SVGTemplateResult, TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
 
 import type { Change, Outage, ServerAccount, Span } from "../../server-logs/account";
+import { isUnmeasuredOutage } from "../../server-logs/incident";
 import { durationText } from "../../server-logs/time";
 import type { Translator } from "../../words/i18n";
 
@@ -18,6 +19,10 @@ const heights: Readonly<Record<Span["state"], number>> = {
 };
 
 const laneHeight = 24;
+const questionHeight = 16;
+
+/** In percent of the width: the distance at which question marks don't overlap on a phone. */
+const minQuestionGap = 3;
 
 /** In percent of the width: the narrowest bar that is drawn, and the narrowest that has room for its term. */
 const [minBar, minLabeled] = [0.25, 5];
@@ -72,26 +77,58 @@ function shade(x: number, width: number): SVGTemplateResult {
   return svg`<rect class="outage" x="${x}%" width="${Math.max(minBar, width)}%" y="0" height=${laneHeight} />`;
 }
 
+/** The outages on a timeline. One of unknown length has only the time of its leader change. */
+export type Outages = { readonly measured: readonly Outage[]; readonly unmeasured: readonly number[] };
+
+export function outagesOf(changes: readonly Change[]): Outages {
+  return { measured: changes.flatMap(shadedTime), unmeasured: changes.filter(isUnmeasuredOutage).map(({ at }) => at) };
+}
+
+/** spaced drops the places that are closer than `gap` to the last one that it kept. */
+function spaced(places: readonly number[], gap: number): number[] {
+  const kept: number[] = [];
+  for (const x of places) {
+    if (x >= (kept.at(-1) ?? -Infinity) + gap) kept.push(x);
+  }
+  return kept;
+}
+
+/** An outage of unknown length gets a line under a question mark, because any width would read as a duration. */
+function unmeasuredLine(x: number): SVGTemplateResult {
+  return svg`<line class="unmeasured" x1="${x}%" x2="${x}%" y1="0" y2=${laneHeight} />`;
+}
+
+function questionMark(x: number): SVGTemplateResult {
+  return svg`<text class="unmeasured" x="${x}%" y=${questionHeight - 3}>?</text>`;
+}
+
 /** lanes draws the time from `from` to `to`. `mark` is a moment to point out. */
 export function lanes(
   servers: readonly ServerAccount[],
   [from, to]: readonly [number, number],
   words: Translator,
-  outages: readonly Outage[],
+  { measured, unmeasured }: Outages,
   mark?: number,
 ): TemplateResult {
   const place = (at: number): number => (100 * (at - from)) / (to - from);
-  const shades = outages.map((one) => shade(place(one.from), place(one.from + one.length) - place(one.from)));
+  const shades = measured.map((one) => shade(place(one.from), place(one.from + one.length) - place(one.from)));
+  const places = spaced(unmeasured.map(place), minBar);
+  const lines = places.map(unmeasuredLine);
+  const questions = html`<svg class="questions" height=${questionHeight}>${spaced(places, minQuestionGap).map(questionMark)}</svg>`;
   const x = mark === undefined ? undefined : place(mark);
   const cursor = x === undefined ? nothing : svg`<line class="mark" x1="${x}%" x2="${x}%" y1="0" y2=${laneHeight} />`;
   const label = words.t("ui.trace.logs.timeline", { duration: durationText(to - from) });
   const row = (server: ServerAccount): TemplateResult => html`
-    <span>${server.name}</span><svg height=${laneHeight}>${shades}${lane(server, from, to, words)}${cursor}</svg>
+    <span>${server.name}</span><svg height=${laneHeight}>${shades}${lane(server, from, to, words)}${cursor}${lines}</svg>
   `;
-  return html`<div class="lanes" role="img" aria-label=${label}>${servers.map(row)}<small>${label}</small></div>`;
+  return html`
+    <div class="lanes" role="img" aria-label=${label}>
+      ${places.length > 0 ? questions : nothing}${servers.map(row)}<small>${label}</small>
+    </div>
+  `;
 }
 
-export function legend(words: Translator, outages: readonly Outage[]): TemplateResult {
+export function legend(words: Translator, { measured, unmeasured }: Outages): TemplateResult {
   const item = (state: Span["state"]): TemplateResult => html`
     <li><svg width="24" height=${laneHeight} aria-hidden="true">${bar({ state, term: undefined }, 2, 96, words)}</svg>
       ${stateName(state, words)}</li>
@@ -100,6 +137,14 @@ export function legend(words: Translator, outages: readonly Outage[]): TemplateR
     <li><svg width="24" height=${laneHeight} aria-hidden="true">${shade(2, 96)}</svg>
       ${words.t("ui.trace.logs.leaderless")}</li>
   `;
+  const unknownLength = html`
+    <li><svg width="24" height=${laneHeight} aria-hidden="true">${unmeasuredLine(25)}${questionMark(65)}</svg>
+      ${words.t("ui.trace.logs.unmeasured")}</li>
+  `;
   const states = Object.keys(heights) as Span["state"][];
-  return html`<ul class="key">${states.map(item)}${outages.length > 0 ? outage : nothing}</ul>`;
+  return html`
+    <ul class="key">
+      ${states.map(item)}${measured.length > 0 ? outage : nothing}${unmeasured.length > 0 ? unknownLength : nothing}
+    </ul>
+  `;
 }
