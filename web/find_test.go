@@ -41,16 +41,20 @@ func TestSearchFindsWhatPeopleType(t *testing.T) {
 	}
 }
 
-func TestSearchShowsTheQuestionThatMatched(t *testing.T) {
+func TestSearchShowsTheQuestionAndItsAnswerAboveTheLink(t *testing.T) {
 	s := embedSite(t, Options{})
-	for lang, want := range map[string][]string{
-		i18n.English: {"Crashes and disks › What survives a restart", "Is a leader still the leader after a reboot?"},
-		i18n.Chinese: {" › ", "领导者重启后还是领导者吗？"},
+	const link = `<a href="/lessons/crash-and-memory#back">`
+	for lang, parts := range map[string][]string{
+		i18n.English: {"Is a leader still the leader after a reboot?", "No, every server restarts as a follower", link, "Crashes and disks › What survives a restart"},
+		i18n.Chinese: {"领导者重启后还是领导者吗？", "重启后都是跟随者", link, " › "},
 	} {
-		first, _, _ := strings.Cut(results(t, s, lang, "reboot"), "</a>")
-		first = strings.NewReplacer("<mark>", "", "</mark>", "").Replace(first)
-		if !strings.Contains(first, want[0]) || !strings.HasSuffix(first, want[1]) {
-			t.Errorf("%s: the first result is %s", lang, first)
+		first, _, _ := strings.Cut(results(t, s, lang, "reboot"), "</li>")
+		rest := strings.NewReplacer("<mark>", "", "</mark>", "").Replace(first)
+		for _, part := range parts {
+			var ok bool
+			if _, rest, ok = strings.Cut(rest, part); !ok {
+				t.Fatalf("%s: %q is missing or out of order in %s", lang, part, first)
+			}
 		}
 	}
 }

@@ -32,7 +32,7 @@ type packedDocument struct {
 	Lang       string
 	Found      ui.Found
 	Paragraphs []packedParagraph
-	Questions  []string
+	FAQ        []faqItem
 }
 
 type packedParagraph struct{ Text, Anchor string }
@@ -61,7 +61,7 @@ func (x *searchIndex) pack() packedIndex {
 	}
 	for _, lang := range slices.Sorted(maps.Keys(x.documents)) {
 		for _, d := range x.documents[lang] {
-			packed := packedDocument{Lang: lang, Found: d.Found, Questions: d.questions}
+			packed := packedDocument{Lang: lang, Found: d.Found, FAQ: d.faq}
 			for _, one := range d.paragraphs {
 				packed.Paragraphs = append(packed.Paragraphs, packedParagraph{one.text, one.anchor})
 			}
@@ -77,7 +77,7 @@ func (p packedIndex) unpack() *searchIndex {
 		x.named[name] = p.Named[i]
 	}
 	for _, packed := range p.Documents {
-		d := document{Found: packed.Found, questions: packed.Questions}
+		d := document{Found: packed.Found, faq: packed.FAQ}
 		for _, one := range packed.Paragraphs {
 			d.paragraphs = append(d.paragraphs, paragraph{one.Text, one.Anchor})
 		}

@@ -1,4 +1,5 @@
 # Everyday questions for the search, by the URL that answers them. A lesson keeps its questions in its lesson.yaml.
+# Each question needs an answer in answers.yaml.
 /intro:
   - en: What is Raft?
     zh: Raft 是什么？
@@ -81,6 +82,11 @@
 /teaching:
   - en: How do I teach Raft to a class?
     zh: 如何在课堂上讲 Raft？
+  - en: Where do I find the iframe snippet?
+    zh: iframe 片段在哪里？
+/example:
+  - en: How do I embed a cluster with an iframe?
+    zh: 如何用 iframe 嵌入集群？
 /assignments:
   - en: How do I assign homework and see my students' results?
     zh: 如何布置作业、查看学生的成绩？
@@ -100,3 +106,8 @@
 /glossary#election:
   - en: How is the leader elected, chosen or selected?
     zh: 领导者怎么选？
+/glossary#majority:
+  - en: How many servers can fail, crash or be down?
+    zh: 最多可以有几台服务器故障、宕机或挂掉？
+  - en: How many machines can a cluster afford to lose?
+    zh: 集群允许几台机器宕机或失效？

@@ -19,7 +19,7 @@ func lessonDocuments(all []*lesson.Lesson, p *i18n.Printer) (documents []documen
 			continue
 		}
 		text := l.Text(p.Lang())
-		d := document{Found: ui.Found{Lesson: l.Name, Title: text.Title.Text, Place: p.T("ui.nav.learn")}, questions: questionsIn(l.FAQ, p.Lang())}
+		d := document{Found: ui.Found{Lesson: l.Name, Title: text.Title.Text, Place: p.T("ui.nav.learn")}, faq: faqIn(l.FAQ, answersFor(l), p.Lang())}
 		if l.Section != nil {
 			d.Place = l.Section.Text(p.Lang()).Title.Text
 		}
@@ -39,7 +39,7 @@ func lessonDocuments(all []*lesson.Lesson, p *i18n.Printer) (documents []documen
 // stepDocument omits the headings of a question's answers, most of which are false statements.
 func stepDocument(l *lesson.Lesson, s *lesson.Step, lang string) document {
 	title, text := l.Text(lang).Title.Text, l.Text(lang).Steps[s.ID]
-	d := document{Found: ui.Found{Lesson: l.Name, Step: s.ID, Title: text.Title.Text, Place: title}, context: title, questions: questionsIn(s.FAQ, lang)}
+	d := document{Found: ui.Found{Lesson: l.Name, Step: s.ID, Title: text.Title.Text, Place: title}, context: title, faq: faqIn(s.FAQ, answersFor(l), lang)}
 	explanation := l.Explanation(s, lang)
 	d.add(explanation, "")
 	d.add(text.Body, "")

@@ -81,7 +81,8 @@ func TestSearchFindsEachPlaceByItsOwnQuestions(t *testing.T) {
 	x := builtInIndex()
 	for _, p := range []*i18n.Printer{english, chinese} {
 		for _, d := range x.documents[p.Lang()] {
-			for _, question := range d.questions {
+			for _, item := range d.faq {
+				question := item.Question
 				found := x.search(question, p)
 				if !slices.ContainsFunc(found[:min(len(found), 3)], func(f ui.Found) bool {
 					return f.Title == d.Title && (f.Question == question || f.Term != "")
@@ -102,7 +103,7 @@ func TestEveryQuestionHasAPlaceAndBothLanguages(t *testing.T) {
 	var all []lesson.FAQ
 	for url, questions := range site {
 		all = append(all, questions...)
-		if !slices.ContainsFunc(x.documents[i18n.English], func(d document) bool { return nameOf(d.Found) == url && len(d.questions) == len(questions) }) {
+		if !slices.ContainsFunc(x.documents[i18n.English], func(d document) bool { return nameOf(d.Found) == url && len(d.faq) == len(questions) }) {
 			t.Errorf("faq.yaml names %s, which the search doesn't have", url)
 		}
 	}
