@@ -30,9 +30,8 @@ const runs = {
   ],
   "vote-refused": [[19.7], "The logs show 1 leader change. According to the logs, there was no leader for about 19 s."],
   "vote-ignored": [
-    [19],
-    "The logs show 2 leader changes. In one of the changes: m2 lost contact with a majority of the servers, and stepped down.",
-    "noTotal",
+    [19, 2.5], // the last 2.5 of those 19 seconds follow a leader that lasted too briefly to acknowledge a write
+    "The logs show 2 leader changes. According to the logs, there was no leader for about 17.1 s in total.",
   ],
   "freeze-then-crash": [
     [27.6, 2.1],
@@ -83,7 +82,7 @@ test("a crash has a duration although the old leader's log ends with it, or the 
 });
 
 test("a refusal ends an outage only if it answers the winner's request in the winning term, and in time", () => {
-  assert.deepEqual(outagesIn(sample("outages/vote-ignored")), [14.6]);
+  assert.deepEqual(outagesIn(sample("outages/vote-ignored")), [14.6, 2.5]);
   const [winner = "", voter = "", old = ""] = sample("outages/vote-refused");
   const outagesWith = (log: string) => outagesIn([winner, voter, log]);
   const refusal = /(rejected MsgVote from )(\w+)(.* at term )3/;
@@ -99,7 +98,20 @@ test("a refusal ends an outage only if it answers the winner's request in the wi
 
 test("a refusal that is logged just after the win ends an outage too", () => {
   const logs = sample("outages/vote-ignored").map((log) => log.replace(/59\.440Z(?=.*ignored a MsgVote)/, "59.600Z"));
-  assert.deepEqual(outagesIn(logs), [14.7]);
+  assert.deepEqual(outagesIn(logs), [14.7, 2.5]);
+});
+
+test("a higher term starts an outage only if it deposes a leader that has just won", () => {
+  const won = Date.parse("2027-01-04T19:26:59.440Z");
+  const delayed = (time: string): string =>
+    Date.parse(time) > won ? new Date(Date.parse(time) + 5000).toISOString() : time;
+  const logs = sample("outages/vote-ignored").map((log) => log.replace(/(?<="ts":")[^"]+/g, delayed));
+  assert.equal(changesIn(logs).at(-1)?.cause.code, "higherTerm");
+  assert.equal(changesIn(logs).at(-1)?.outage, null);
+});
+
+test("the cause of a long outage isn't hidden by that of the election after it", () => {
+  assert.equal(read(...sample("outages/vote-ignored"))?.finding?.code, "quorumLost");
 });
 
 test("the summary states the cause once, whether or not the title has it", () => {

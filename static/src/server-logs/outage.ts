@@ -19,9 +19,10 @@ export function outageOf(scene: Scene): Outage | undefined {
   if (mayHideLeader(servers, next)) return undefined;
   const witnesses = [next.leader, ...servers.filter((server) => server !== next.leader)];
   for (const witness of witnesses) {
-    const start = witness === old ? steppingDown(scene) : leadersDeath(scene, witness);
-    const end = start && endOf(next, witness, start);
-    if (start === undefined || end === undefined || start.stamp === undefined || end.stamp === undefined) continue;
+    const start = witness === old ? (steppingDown(scene) ?? earlyDeposal(scene)) : leadersDeath(scene, witness);
+    if (start?.stamp === undefined || start.index > next.entry.index) continue;
+    const end = endOf(next, witness, start);
+    if (end?.stamp === undefined) continue;
     return measured(start, end);
   }
   return undefined;
@@ -71,6 +72,17 @@ function steppingDown(scene: Scene): Entry | undefined {
     return beginsBy(server, exit.time) && (last === undefined || namesLeader(last));
   };
   return servers.every((server) => server === old || agrees(server)) ? exit : undefined;
+}
+
+/**
+ * The line in which a reply with a higher term deposed a leader that had only just won. That is common when a majority returns
+ * to a server that campaigned alone. A leader that lasted longer may have been frozen or cut off for any part of that time.
+ */
+function earlyDeposal({ old, previous, exit, servers }: Scene): Entry | undefined {
+  if (exit?.fact?.via !== "reply" || previous === undefined) return undefined;
+  const win = previous.entry;
+  const hasJustWon = win.server === old && !previous.earlier && exit.time - win.time < margin;
+  return hasJustWon && servers.every((server) => beginsBy(server, exit.time)) ? exit : undefined;
 }
 
 /**
