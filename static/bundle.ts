@@ -70,6 +70,7 @@ const bundles: BuildOptions[] = [
       recording: "src/recording.ts",
       scorm: "src/site/launch.ts",
       site: "src/site/loader.ts",
+      "site-not-found": "src/site/not-found.ts",
       "site-worker": "src/site/worker.ts",
       still: "src/embed/still.ts",
       theme: "src/theme.ts",

@@ -14,6 +14,9 @@ jobs:
   export:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
@@ -22,7 +25,11 @@ jobs:
         with:
           go-version: "1.26"
           check-latest: true
-      - run: go run ./cmd/playground export site -o "$RUNNER_TEMP/site"
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: go run ./cmd/playground export site -o "$RUNNER_TEMP/site" -url "$SITE_URL"
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site

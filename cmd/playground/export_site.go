@@ -65,6 +65,11 @@ func exportSite(ctx context.Context, args []string, _ environment, stdout, stder
 	var o siteOptions
 	flags := o.flags("site", "-o DIR [options]\n\nWrites the playground and the course as files for any static host.", "`directory` to write to", stderr)
 	stories := flags.String("stories", "", "`directory` with your story files; NAME.json becomes the page embed/story/NAME/")
+	var siteURL string
+	flags.Func("url", "`URL` at which the site will be published, so that link previews have an image", func(value string) (err error) {
+		siteURL, err = playgroundAt(value)
+		return err
+	})
 	words, err := flags.parse(args, anywhere)
 	if err != nil {
 		return parseFailed(err, stdout)
@@ -85,6 +90,7 @@ func exportSite(ctx context.Context, args []string, _ environment, stdout, stder
 	if err != nil {
 		return exportFailed(stderr, exitFailed, err)
 	}
+	content.URL = siteURL
 	files, err := content.Whole(ctx, engine)
 	if err == nil {
 		err = files.Write(o.output)

@@ -31,6 +31,7 @@ func TestExportSiteAndScorm(t *testing.T) {
 	}{
 		{[]string{"site"}, exitUnusable, "-o public"},
 		{[]string{"site", "-o", "public", "-lessons", dir}, exitUnusable, "contains no lessons"},
+		{[]string{"site", "-o", "public", "-url", "example.org/raft"}, exitUnusable, "-url"},
 		{[]string{"site", "-o", "public"}, exitFailed, "copy playground-engine.zip from the release archive"},
 		{[]string{"scorm", "-o", course}, exitUnusable, "name at least one lesson"},
 		{[]string{"scorm", "one-laeder", "-o", course}, exitUnusable, "did you mean one-leader?"},

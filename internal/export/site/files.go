@@ -37,8 +37,15 @@ func (f Files) Write(dir string) error {
 	}
 	earlier := strings.FieldsFunc(string(listed), func(r rune) bool { return r == '\n' || r == '\r' })
 	names := slices.Sorted(maps.Keys(f))
+	isUsers := func(name string) bool {
+		info, err := root.Lstat(name)
+		return err == nil && info.Size() > 0 && !slices.Contains(earlier, name)
+	}
+	if isUsers(notFoundPage) { // the site works just as well with the user's own
+		names = slices.DeleteFunc(names, func(name string) bool { return name == notFoundPage })
+	}
 	for _, name := range names {
-		if info, err := root.Lstat(name); err == nil && info.Size() > 0 && !slices.Contains(earlier, name) {
+		if isUsers(name) {
 			return fmt.Errorf("%s already contains %s, which is not from an earlier export; choose an empty directory", dir, name)
 		}
 	}

@@ -1,9 +1,11 @@
 package site
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
+	"html"
 	"net/http"
 	"path"
 	"regexp"
@@ -71,9 +73,33 @@ func (p page) file() string {
 var (
 	// absoluteMetadata is for link previews and search engines, which accept no relative URLs.
 	absoluteMetadata = regexp.MustCompile(`<(?:link|meta) [^>]*site\.invalid[^>]*>`)
+	// previewURL is the URL that a link preview stands for.
+	previewURL = regexp.MustCompile(`<meta property="og:url" [^>]*>`)
 	// sessionParts connect a page to its session: the scripts, and the image for browsers without them.
 	sessionParts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>|<meta name="stream"[^>]*>|<img src="[^"]*/stage\.svg[^>]*>`)
 )
+
+// published returns the page with the absolute URLs that a link preview needs, if the site's URL is known.
+func (p page) published(siteURL string) page {
+	if siteURL == "" {
+		return p
+	}
+	const image = `<meta property="og:image" content="`
+	escaped := html.EscapeString(siteURL)
+	directory := strings.TrimSuffix(p.path, "/") + "/"
+	p.html = previewURL.ReplaceAllLiteralString(p.html, `<meta property="og:url" content="`+escaped+directory+`">`)
+	p.html = strings.Replace(p.html, image+anyOrigin+anyBase, image+escaped, 1)
+	return p
+}
+
+// notFoundPage is the file that GitHub Pages and most other hosts serve for a missing path.
+const notFoundPage = "404.html"
+
+func renderNotFound(ctx context.Context, loader string) ([]byte, error) {
+	var rendered bytes.Buffer
+	err := ui.SiteNotFound(loader).Render(ctx, &rendered)
+	return rendered.Bytes(), err
+}
 
 // standalone returns the page as a file that works under any path, and that runs the loader before any other script.
 func (p page) standalone(ctx context.Context, loader string, archives []string) ([]byte, error) {

@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,7 +36,7 @@ func ownLessons(t *testing.T, extra map[string]string) fs.FS {
 
 var (
 	reference = regexp.MustCompile(`<[^>]* (?:href|src)="([^"]*)"[^>]*>`)
-	hidden    = regexp.MustCompile(`(?s)<(?:section|details|form)\b[^>]*needs-server.*?</(?:section|details|form)>|<(?:p|div|span|a|li)\b[^>]*needs-server.*?</(?:p|div|span|a)>`)
+	hidden    = regexp.MustCompile(`(?s)<(?:section|details|form)\b[^>]*needs-server.*?</(?:section|details|form)>|<(?:p|div|span|a|li|button)\b[^>]*needs-server.*?</(?:p|div|span|a|button)>`)
 )
 
 func TestWholeSite(t *testing.T) {
@@ -46,10 +47,13 @@ func TestWholeSite(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.URL = "https://example.org/a&b"
 	files, err := s.Whole(t.Context(), placeholder)
 	if err != nil {
 		t.Fatal(err)
 	}
+	checkPreviews(t, files)
+	checkOffers(t, files)
 	if !bytes.Contains(files["lessons/index.zh.html"], []byte("/lessons/two-copies")) {
 		t.Error("the course doesn't list the teacher's lesson")
 	}
@@ -63,6 +67,39 @@ func TestWholeSite(t *testing.T) {
 			}
 		case strings.HasSuffix(name, ".html"):
 			checkReferences(t, files, name)
+		}
+	}
+}
+
+// checkPreviews checks that link previews name the page's own URL, and an image that the site has.
+func checkPreviews(t *testing.T, files Files) {
+	preview := regexp.MustCompile(`"og:url" content="https://example.org/a&amp;b/([^"]*)">.*"og:image" content="https://example.org/a&amp;b/([^"]*)"`)
+	for _, directory := range []string{"", "lessons/election/", "story/intro-terms/"} {
+		found := preview.FindStringSubmatch(string(files[directory+"index.html"]))
+		if found == nil || found[1] != directory || files[found[2]] == nil {
+			t.Errorf("the preview of /%s has %q", directory, found)
+		}
+	}
+}
+
+// checkOffers checks that only one sentence mentions what needs a server. The accessibility statement reports on all features.
+func checkOffers(t *testing.T, files Files) {
+	offer := regexp.MustCompile(`\bLTI\b|Start a class|an assignment|server&#39;s operator|The operator can|管理员索取|服务器的管理员`)
+	unseen := regexp.MustCompile(`(?s)<script.*?</script>|<meta [^>]*>`)
+	for name, content := range files {
+		if !strings.HasSuffix(name, ".html") || strings.HasPrefix(name, "accessibility/") {
+			continue
+		}
+		var want []string
+		if strings.HasPrefix(name, "teaching/") {
+			want = []string{"LTI"}
+			if !bytes.Contains(content, []byte(`href="../accessibility"`)) {
+				t.Errorf("%s doesn't link to the accessibility statement", name)
+			}
+		}
+		shown := hidden.ReplaceAllString(unseen.ReplaceAllString(string(content), ""), "")
+		if got := offer.FindAllString(shown, -1); !slices.Equal(got, want) {
+			t.Errorf("%s mentions %q, want %q", name, got, want)
 		}
 	}
 }
@@ -148,9 +185,14 @@ func TestWriteReplacesOnlyAnEarlierExport(t *testing.T) {
 	if err := errors.Join(
 		os.WriteFile(filepath.Join(dir, "CNAME"), []byte("mine"), 0o644),
 		Files{"index.html": []byte("1"), "old/deep/a.js": []byte("1")}.Write(dir),
-		Files{"index.html": []byte("2"), "new/a.js": []byte("2")}.Write(dir),
+		os.WriteFile(filepath.Join(dir, notFoundPage), []byte("mine"), 0o644),
+		Files{"index.html": []byte("2"), notFoundPage: []byte("2")}.Write(dir),
+		Files{"index.html": []byte("2"), notFoundPage: []byte("2"), "new/a.js": []byte("2")}.Write(dir),
 	); err != nil {
 		t.Fatal(err)
+	}
+	if page, err := os.ReadFile(filepath.Join(dir, notFoundPage)); string(page) != "mine" {
+		t.Errorf("the user's own %s is now %q (%v)", notFoundPage, page, err)
 	}
 	if exists("old") || !exists("new/a.js") || !exists("CNAME") {
 		t.Errorf("old: %t, new: %t, the user's file: %t", exists("old"), exists("new/a.js"), exists("CNAME"))

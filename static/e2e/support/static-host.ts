@@ -15,6 +15,8 @@ const types: Readonly<Record<string, string>> = {
 export class StaticHost {
   /** The path of every request so far. */
   readonly requests: string[] = [];
+  /** What the host answers for a missing file. */
+  notFoundPage = "";
   readonly #server: Server;
 
   private constructor(root: string, directories: boolean) {
@@ -23,7 +25,7 @@ export class StaticHost {
       this.requests.push(pathname);
       const file = join(root, decodeURIComponent(pathname), directories && pathname.endsWith("/") ? "index.html" : "");
       const serve = async (): Promise<unknown> => {
-        if (request.method !== "GET") return response.writeHead(405).end();
+        if (request.method !== "GET" && request.method !== "HEAD") return response.writeHead(405).end();
         const info = await stat(file);
         if (directories && info.isDirectory())
           return response.writeHead(301, { location: `${pathname}/${search}` }).end();
@@ -31,7 +33,7 @@ export class StaticHost {
         const type = types[extname(file)] ?? "application/octet-stream";
         return response.writeHead(200, { "content-type": type, "content-length": content.length }).end(content);
       };
-      serve().catch(() => response.writeHead(404).end());
+      serve().catch(() => response.writeHead(404, { "content-type": "text/html" }).end(this.notFoundPage));
     });
   }
 
