@@ -78,7 +78,24 @@ func TestRemovalThatLeavesTooFewVotersIsNotDoubted(t *testing.T) {
 		500 "crash","server":"S2"
 		1000 "removeServer","server":"S1"`, 5000).ask(why.Query{Question: why.Leader})
 	causes := i18n.For(i18n.English).Summary(&a).Rule
-	if !strings.Contains(causes, "remove S1") || strings.Contains(causes, "only a replay") {
-		t.Error(causes)
+	if !strings.Contains(causes, "remove S1") || isReplayOnly(&a, "membership") {
+		t.Error(causes, text(a.Record))
+	}
+}
+
+func isReplayOnly(a *why.Answer, code string) bool {
+	return slices.ContainsFunc(a.Record.Faults, func(c why.Culprit) bool { return c.Code == code && c.ReplayOnly })
+}
+
+func TestCauseThatOnlyAReplaySupportsIsMarkedButNotDiscounted(t *testing.T) {
+	a := tell(t, 3, nil, `
+		300 "write","key":"x","value":"1","to":"S1"
+		1000 "wipe","server":"S1"
+		1050 "restart","server":"S1"
+		1450 "wipe","server":"S2"
+		1500 "restart","server":"S2"
+		1540 "partition","groups":[["S3"]]`, 2240).ask(why.Query{Question: why.Behind, Server: 3})
+	if causes := i18n.For(i18n.English).Summary(&a).Rule; !isReplayOnly(&a, "wiped") || !strings.Contains(causes, "S2's disk was wiped.") {
+		t.Error(causes, text(a.Record))
 	}
 }

@@ -30,6 +30,7 @@ type answer struct {
 	Path      *path
 
 	Lead, Principle *claim
+	Because         *claim
 	Record          record
 	Causes          []culprit
 	Replay          *replay
@@ -149,6 +150,9 @@ func (r *Run) Check(text []byte) (Report, error) {
 		report.Advised = report.Advised || len(c.Remedies) > 0
 	}
 	report.False = slices.Concat(report.False, now.recorded(&a), now.blames(&a))
+	if a.Because != nil && !now.holds(&a, a.Because) {
+		report.False = append(report.False, "the rule is false")
+	}
 	report.Doubts = now.doubts
 	if a.Path != nil && !r.took(a.Path, a.Operation) {
 		report.False = append(report.False, "the critical path")

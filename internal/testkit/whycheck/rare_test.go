@@ -194,7 +194,7 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 		}
 		visit(r, &a)
 	}
-	for _, rare := range slices.AppendSeq(slices.Clone(rareRuns), maps.Values(reasonRuns)) {
+	for _, rare := range slices.Concat(rareRuns, slices.Collect(maps.Values(reasonRuns)), slices.Collect(maps.Values(becauseRuns))) {
 		visit(rare.ask(t))
 	}
 	r, h := playScript(t, sim.MultiPaxos, `

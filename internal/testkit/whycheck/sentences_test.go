@@ -78,6 +78,9 @@ func (w wordings) read(t *testing.T, a *why.Answer) (names []string) {
 			read(family+c.Code, c.Reason, p.Claim(&c))
 		}
 	}
+	if c := a.Because; c != nil {
+		read("claim."+c.Code, c.Reason, p.Gist(a).Point)
+	}
 	for _, c := range slices.Concat(a.Causes, record.Faults) {
 		reason := c.Reason
 		if c.Code == "option" {

@@ -119,6 +119,8 @@ func (p *present) isRemark(a *answer, c *claim) bool {
 		return !slices.Contains(p.state.Broken, c.Rule)
 	case "principle":
 		return p.fitsPrinciple(a, c)
+	case "because":
+		return p.fitsRule(a, c)
 	case "untested":
 		if c.Reason == "budget" {
 			return len(a.Causes) == 0
