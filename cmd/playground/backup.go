@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"log/slog"
 	"os"
@@ -43,14 +42,23 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 		}
 	}
 	var contents transfer.Contents
-	name, earlier, err := writeArchive(o.rest[0], stdout, func(w io.Writer) (_ []transfer.Damage, err error) {
+	var warning string
+	pack := func(w io.Writer) (err error) {
 		var found []transfer.Damage
 		contents, found, err = transfer.Pack(ctx, os.DirFS(o.dir), w)
 		if o.cluster == "" { // an export isn't a snapshot, so it may lack the work of a student who has just joined
 			damage = found
 		}
-		return damage, err
-	})
+		return err
+	}
+	chooseName := func(name string) (_ string, err error) {
+		if !isComplete(damage) {
+			return unusedName(name), nil
+		}
+		warning, err = keepEarlier(ctx, name, contents, damage)
+		return name, err
+	}
+	name, err := writeArchive(o.rest[0], stdout, pack, chooseName)
 	if len(damage) > 0 {
 		heading := "playground: some data is damaged:"
 		if isComplete(damage) {
@@ -61,8 +69,8 @@ func backUp(ctx context.Context, o dataOptions, log *slog.Logger, stdout, stderr
 	} else if errors.Is(err, transfer.ErrEmpty) {
 		err = fmt.Errorf("%w, so the backup would be empty; use the same -data or -cluster as the server", err)
 	}
-	if earlier != "" {
-		fmt.Fprintf(stderr, "The earlier backup may still have that data, so it was renamed to %s.\n", earlier)
+	if warning != "" {
+		fmt.Fprintln(stderr, warning)
 	}
 	switch {
 	case err != nil:
@@ -85,49 +93,34 @@ func isComplete(damage []transfer.Damage) bool {
 	return !slices.ContainsFunc(damage, func(d transfer.Damage) bool { return !d.IsSettled() })
 }
 
-// writeArchive returns the name of the file that it has written, and the new name of an earlier backup if it has renamed that. It
-// replaces an earlier backup only with a complete one, once that is on disk.
-func writeArchive(name string, stdout io.Writer, write func(io.Writer) ([]transfer.Damage, error)) (written, earlier string, err error) {
+// writeArchive returns the name of the file that it has written. It calls chooseName only once the whole archive is on disk, and
+// replaces the file whose name that returns.
+func writeArchive(name string, stdout io.Writer, write func(io.Writer) error, chooseName func(string) (string, error)) (string, error) {
 	if name == standardStream {
 		if file, ok := stdout.(*os.File); ok && isatty.IsTerminal(file.Fd()) {
-			return "", "", errors.New("a terminal would corrupt the archive; redirect the output to a file, and don't give a container a terminal (-t)")
+			return "", errors.New("a terminal would corrupt the archive; redirect the output to a file, and don't give a container a terminal (-t)")
 		}
-		_, err := write(stdout)
-		return name, "", err
+		return name, write(stdout)
 	}
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
-		return "", "", fmt.Errorf("%s isn't a regular file; name a file such as backup.tar.gz, or - for standard output", name)
+		return "", fmt.Errorf("%s isn't a regular file; name a file such as backup.tar.gz, or - for standard output", name)
 	}
 	temp, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".part")
 	if err != nil {
-		return "", "", fmt.Errorf("%w; name a file in a directory that you can write to", err)
+		return "", fmt.Errorf("%w; name a file in a directory that you can write to", err)
 	}
 	defer os.Remove(temp.Name())
-	damage, err := write(temp)
-	if err := errors.Join(err, temp.Sync(), temp.Close()); err != nil {
-		return "", "", err
+	if err := errors.Join(write(temp), temp.Sync(), temp.Close()); err != nil {
+		return "", err
 	}
-	if !isComplete(damage) {
-		name = unusedName(name)
-	} else if len(damage) > 0 {
-		if earlier, err = keepEarlier(name, damage); err != nil {
-			return "", "", err
-		}
+	name, err = chooseName(name)
+	if err != nil {
+		return "", err
 	}
 	if err := disk.Rename(temp.Name(), name); err != nil {
-		return "", earlier, err
+		return "", err
 	}
-	return name, earlier, disk.SyncDir(filepath.Dir(name))
-}
-
-// keepEarlier renames the last backup from before some damage, which may be the only one that can repair it. The new name depends on
-// the damage, so later backups find it taken and leave no more copies. It returns "" if it has renamed nothing.
-func keepEarlier(name string, damage []transfer.Damage) (string, error) {
-	kept := fmt.Sprintf("%s-before-damage-%08x.tar.gz", strings.TrimSuffix(name, ".tar.gz"), crc32.ChecksumIEEE(fmt.Append(nil, damage)))
-	if !exists(name) || exists(kept) {
-		return "", nil
-	}
-	return kept, disk.Rename(name, kept)
+	return name, disk.SyncDir(filepath.Dir(name))
 }
 
 // unusedName returns name if no file has it, or else a name such as backup-damaged-1.tar.gz.

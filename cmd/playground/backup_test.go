@@ -3,12 +3,15 @@
 package main
 
 import (
+	"bytes"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -190,6 +193,64 @@ func TestFilesThatWereSetAsideDoNotStopANightlyBackup(t *testing.T) {
 		if got := playground(t, nil, "data", "restore", "-data", t.TempDir(), all[i]); got.code != exitOK || !strings.Contains(got.stdout, want) {
 			t.Errorf("%s: got %+v, want %q", all[i], got, want)
 		}
+	}
+}
+
+func TestTheLastBackupWithAssignmentsOrClustersIsKept(t *testing.T) {
+	archives := t.TempDir()
+	const nightly, withAssignments, withClusters = "nightly.tar.gz", "nightly-last-with-assignments.tar.gz", "nightly-last-with-clusters.tar.gz"
+	write(t, filepath.Join(archives, nightly), "not an archive")
+	for i, night := range []struct {
+		emptied      []string
+		kept, stderr string
+	}{
+		{emptied: []string{"records"}, stderr: "can't be read as a backup"},
+		{},
+		{emptied: []string{"records"}, kept: withAssignments, stderr: "warning: the new backup has no assignments"},
+		{emptied: []string{"records"}},
+		{emptied: []string{"records", "journals"}, kept: withClusters, stderr: "warning: the new backup has no clusters"},
+		{emptied: []string{"records", "journals"}},
+		{},
+		{emptied: []string{"journals"}, kept: withClusters, stderr: withClusters},
+		{emptied: []string{"links"}},
+		{emptied: []string{"records", "journals"}, kept: withAssignments, stderr: withAssignments},
+	} {
+		dir := t.TempDir()
+		must(t, os.CopyFS(dir, os.DirFS(filepath.Join(damagedFixture, "data"))))
+		for _, folder := range night.emptied {
+			must(t, os.RemoveAll(filepath.Join(dir, folder)))
+			must(t, os.Mkdir(filepath.Join(dir, folder), 0o700))
+		}
+		want := filesIn(t, archives)
+		earlier := want[nightly]
+		if night.kept != "" {
+			want[night.kept] = earlier
+		}
+		backup := playground(t, nil, "data", "backup", "-data", dir, filepath.Join(archives, nightly))
+		backup.want(t, exitOK, night.stderr)
+		if night.stderr == "" && !strings.HasPrefix(backup.stderr, "The backup is complete") {
+			t.Errorf("night %d: %s", i, backup.stderr)
+		}
+		got := filesIn(t, archives)
+		want[nightly] = got[nightly]
+		if len(got[nightly]) == 0 || !maps.EqualFunc(got, want, bytes.Equal) {
+			t.Fatalf("night %d: the files %q don't have the right backups", i, slices.Sorted(maps.Keys(got)))
+		}
+	}
+}
+
+func TestABackupFailsIfItCannotKeepTheEarlierOne(t *testing.T) {
+	dir, archives := t.TempDir(), t.TempDir()
+	archive := filepath.Join(archives, "nightly.tar.gz")
+	must(t, os.CopyFS(dir, os.DirFS(filepath.Join(damagedFixture, "data"))))
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitOK, "complete")
+	before := filesIn(t, archives)
+	must(t, os.MkdirAll(filepath.Join(archives, "nightly-last-with-clusters.tar.gz", "folder"), 0o700))
+	must(t, os.RemoveAll(filepath.Join(dir, "journals")))
+	must(t, os.Mkdir(filepath.Join(dir, "journals"), 0o700))
+	playground(t, nil, "data", "backup", "-data", dir, archive).want(t, exitFailed, "can't be renamed")
+	if !maps.EqualFunc(filesIn(t, archives), before, bytes.Equal) {
+		t.Error("the earlier backup has changed")
 	}
 }
 

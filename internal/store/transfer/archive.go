@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/store/layout"
 )
 
@@ -23,8 +24,8 @@ var archived = []string{layout.Records, layout.Classes, layout.Links, layout.Jou
 // ErrEmpty means that a backup has, or would have, nothing to restore.
 var ErrEmpty = errors.New("there are no clusters, classes, links or records")
 
-// Contents counts what a backup has.
-type Contents struct{ Clusters, Links, Classes, Records int }
+// Contents counts what a backup has. Each assignment is also one of the records.
+type Contents struct{ Clusters, Links, Classes, Records, Assignments int }
 
 func (c *Contents) add(name string) {
 	switch dir, file := path.Dir(name), path.Base(name); {
@@ -36,6 +37,9 @@ func (c *Contents) add(name string) {
 		c.Classes++
 	case dir == layout.Records && strings.HasPrefix(file, layout.RecordPrefix):
 		c.Records++
+		if _, ok := assignment.IDOf(strings.TrimPrefix(file, layout.RecordPrefix)); ok {
+			c.Assignments++
+		}
 	}
 }
 
@@ -66,38 +70,51 @@ func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, damage []Dam
 
 // Unpack extracts an archive from Pack into an empty directory. It fails unless the archive is complete and has something to restore.
 func Unpack(ctx context.Context, r io.Reader, dir string) error {
+	c, err := readArchive(ctx, r, func(name string, header *tar.Header, archive *tar.Reader) error {
+		if top, _, _ := strings.Cut(name, "/"); header.Typeflag != tar.TypeReg || !filepath.IsLocal(name) || !slices.Contains(archived, top) {
+			return fmt.Errorf("the archive has the unexpected entry %q; use a file from `playground data backup` of this version or an older one", header.Name)
+		}
+		return unpackFile(archive, header, filepath.Join(dir, name))
+	})
+	if err == nil && c == (Contents{}) {
+		return fmt.Errorf("%w in the backup; use another one", ErrEmpty)
+	}
+	return err
+}
+
+// Count returns what an archive has. It fails unless the archive is complete.
+func Count(ctx context.Context, r io.Reader) (Contents, error) {
+	return readArchive(ctx, r, func(string, *tar.Header, *tar.Reader) error { return nil })
+}
+
+// readArchive calls visit for each entry that isn't a directory or the lock, and then verifies the archive's checksum.
+func readArchive(ctx context.Context, r io.Reader, visit func(name string, header *tar.Header, archive *tar.Reader) error) (Contents, error) {
+	var c Contents
 	compressed, err := gzip.NewReader(r)
 	if err != nil {
-		return unreadable(err)
+		return c, unreadable(err)
 	}
-	var c Contents
 	for archive := tar.NewReader(compressed); ctx.Err() == nil; {
 		header, err := archive.Next()
 		if errors.Is(err, io.EOF) {
 			if _, err := io.Copy(io.Discard, compressed); err != nil { // the checksum is at the end
-				return unreadable(err)
+				return c, unreadable(err)
 			}
-			if c == (Contents{}) {
-				return fmt.Errorf("%w in the backup; use another one", ErrEmpty)
-			}
-			return nil
+			return c, nil
 		}
 		if err != nil {
-			return unreadable(err)
+			return c, unreadable(err)
 		}
 		name := path.Clean(header.Name)
 		if header.Typeflag == tar.TypeDir || name == layout.Lock { // as in an archive from tar
 			continue
 		}
-		if top, _, _ := strings.Cut(name, "/"); header.Typeflag != tar.TypeReg || !filepath.IsLocal(name) || !slices.Contains(archived, top) {
-			return fmt.Errorf("the archive has the unexpected entry %q; use a file from `playground data backup` of this version or an older one", header.Name)
-		}
-		if err := unpackFile(archive, header, filepath.Join(dir, name)); err != nil {
-			return err
+		if err := visit(name, header, archive); err != nil {
+			return c, err
 		}
 		c.add(name)
 	}
-	return ctx.Err()
+	return c, ctx.Err()
 }
 
 func unpackFile(archive *tar.Reader, header *tar.Header, file string) error {
