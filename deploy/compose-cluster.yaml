@@ -15,6 +15,8 @@ x-replica: &replica
     PLAYGROUND_CLUSTER: nats://nats1:4222,nats://nats2:4222,nats://nats3:4222
     # The proxy runs on the host, so its requests come from the gateway of the network defined below.
     PLAYGROUND_TRUSTED_PROXIES: 172.30.81.1
+    # The alerts in monitoring/ need these metrics. Scrape each replica from the network "front", and don't add the port to "ports".
+    #PLAYGROUND_OPS_ADDR: 0.0.0.0:9090
   networks: [front, back]
   read_only: true
   cap_drop: [ALL]

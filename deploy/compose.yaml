@@ -15,6 +15,8 @@ services:
       PLAYGROUND_DATA: /data
       # The proxy runs on the host, so its requests come from the gateway of the network defined below.
       PLAYGROUND_TRUSTED_PROXIES: 172.30.80.1
+      # The alerts in monitoring/ need these metrics. Scrape them from the network "front", and don't add the port to "ports".
+      #PLAYGROUND_OPS_ADDR: 0.0.0.0:9090
     volumes: ["data:/data"]
     networks: [front]
     read_only: true

@@ -43,6 +43,8 @@ spec:
               value: nats://nats-0.nats:4222,nats://nats-1.nats:4222,nats://nats-2.nats:4222
             - { name: PLAYGROUND_DRAIN_DELAY, value: 5s } # time for the Service to stop routing requests to this pod
             - { name: PLAYGROUND_TRUSTED_PROXIES, value: 10.0.0.0/8 } # the ingress controller's network; must not include visitors
+            # The alerts in monitoring/ need these metrics. Scrape each pod, ready or not, and don't add the port to the Service.
+            #- { name: PLAYGROUND_OPS_ADDR, value: "0.0.0.0:9090" }
           resources:
             requests: { cpu: "1", memory: 1Gi }
             limits: { memory: 4Gi }

@@ -35,6 +35,8 @@ spec:
           env:
             - { name: PLAYGROUND_DATA, value: /data }
             - { name: PLAYGROUND_TRUSTED_PROXIES, value: 10.0.0.0/8 } # the ingress controller's network; must not include visitors
+            # The alerts in monitoring/ need these metrics. Scrape each pod, ready or not, and don't add the port to the Service.
+            #- { name: PLAYGROUND_OPS_ADDR, value: "0.0.0.0:9090" }
           volumeMounts: [{ name: data, mountPath: /data }]
           resources:
             requests: { cpu: "1", memory: 1Gi }

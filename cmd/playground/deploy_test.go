@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -178,6 +179,30 @@ func TestTheFilesForReplicas(t *testing.T) {
 		o, err := parseOptions("serve", nil, func(name string) string { return s[name] }, &said)
 		if err != nil || len(strings.Split(s["PLAYGROUND_CLUSTER"], ",")) != 3 || s["PLAYGROUND_DATA"] != "" || o.web.BasePath != "" {
 			t.Errorf("%v: %v %+v", s, err, o)
+		}
+	}
+}
+
+func TestContainerExamplesOfferMetricsWithoutPublishingThem(t *testing.T) {
+	optional := regexp.MustCompile(`(?m)^( +)#(\S.*PLAYGROUND_OPS_ADDR.*|PLAYGROUND_OPS_ADDR.*)$`)
+	for _, name := range []string{"compose.yaml", "compose-cluster.yaml", "kubernetes.yaml", "kubernetes-cluster.yaml"} {
+		text := deployed(t, name)
+		var first object
+		must(t, yaml.Unmarshal([]byte(optional.ReplaceAllString(text, "$1$2")), &first))
+		address := cmp.Or(
+			in(first, "services", "playground", "environment", "PLAYGROUND_OPS_ADDR"),
+			in(first, "services", "playground1", "environment", "PLAYGROUND_OPS_ADDR"))
+		variables, _ := in(first, "spec", "template", "spec", "containers", "env").([]any)
+		for _, variable := range variables {
+			if in(variable, "name") == "PLAYGROUND_OPS_ADDR" {
+				address = in(variable, "value")
+			}
+		}
+		if address != "0.0.0.0:9090" {
+			t.Errorf("%s: with its optional line, the metrics are at %v", name, address)
+		}
+		if strings.Count(text, "9090") != 1 {
+			t.Errorf("%s publishes the port of the metrics", name)
 		}
 	}
 }
