@@ -101,7 +101,7 @@ func joinCluster(
 		return nil, nil, fmt.Errorf("-cluster: %w", err)
 	}
 	c.web.Replicas = &web.Replicas{Directory: replica.Directory, Tunnel: replica.Tunnel, Group: stream.Group, Connected: replica.Connected}
-	c.web.StorageLost = watchStorage(ctx, stop, replica, c.web.Records, log)
+	c.web.StorageLost = watchStorage(ctx, stop, replica, c.web.Records, stream, log)
 	return measured, func() {
 		closeWithTimeout(func() { _ = stream.Close() })
 		replica.Close()

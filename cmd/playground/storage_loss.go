@@ -5,40 +5,68 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/internal/store/records"
 	"raftplayground/replicas/jetstream"
+	journals "raftplayground/session/journal/jetstream"
 )
 
 // lossCheckEvery is how often a replica asks whether the records are lost, or are back.
 const lossCheckEvery = time.Second
 
-const dataLossCure = "restore the last backup with `playground data restore -cluster URLS FILE`; " +
-	"to start without the data, see docs/operating/scaling.md"
+const (
+	restoreCure    = "restore the last backup with `playground data restore -cluster URLS FILE`"
+	dataLossCure   = restoreCure + "; to start without the data, see docs/operating/scaling.md"
+	streamLossCure = restoreCure + "; to go on without the data, restart one replica"
+)
 
-// watchStorage closes lost when NATS has lost data, which may have happened before this replica started. Once the records are there
-// again, it calls stop with a jetstream.ErrDataLost, because what the replica remembers about owners and journals is wrong by then.
+// watchStorage closes lost when NATS has lost the records or the replicas' bucket, which may have happened before this replica started.
+// Once the records are there again, it calls stop with a jetstream.ErrDataLost, because what the replica remembers about owners and
+// journals is wrong by then. It only logs the loss of other streams, so that assignments and grades stay available.
 func watchStorage(
-	ctx context.Context, stop context.CancelCauseFunc, replica *jetstream.Replica, store *records.Store, log *slog.Logger,
+	ctx context.Context, stop context.CancelCauseFunc,
+	replica *jetstream.Replica, store *records.Store, clusters *journals.Journals, log *slog.Logger,
 ) (lost <-chan struct{}) {
 	serving, stopServing := context.WithCancelCause(context.Background())
 	checkRecords := func() error {
-		err := store.CheckLoss(ctx)
+		err := store.Guard(ctx)
 		if errors.Is(err, records.ErrLost) {
-			stopServing(fmt.Errorf("%w: the stream of records was replaced", jetstream.ErrDataLost))
+			stopServing(fmt.Errorf("%w: stream %s was emptied or replaced", jetstream.ErrDataLost, records.StreamName))
 			return nil
 		}
 		return err
 	}
-	for err := checkRecords(); err != nil && pause(ctx); err = checkRecords() { // the first request must not reach lost storage
-		log.Warn("waiting for NATS JetStream", "error", err)
-	}
-	go func() {
-		for serving.Err() == nil && pause(ctx) {
-			_ = checkRecords() // an outage is no loss
+	streams := natsconn.WatchStreams(replica.JetStream)
+	checkStreams := func() error {
+		gone, err := streams.Check(ctx)
+		if slices.Contains(gone, records.StreamName) {
+			stopServing(fmt.Errorf("%w: stream %s no longer exists", jetstream.ErrDataLost, records.StreamName))
+		} else if len(gone) > 0 {
+			log.Error("NATS has lost streams, so requests that need them fail", "streams", gone, "cure", streamLossCure)
 		}
-	}()
+		return err
+	}
+	checkJournals := func() error {
+		hasLost, err := clusters.CheckLoss(ctx)
+		if hasLost {
+			log.Error("NATS has lost stored clusters", "cure", restoreCure)
+		}
+		return err
+	}
+	for _, check := range []func() error{checkRecords, checkStreams, checkJournals} {
+		// The first request must not reach lost storage, and later checks compare with the first one.
+		for err := check(); err != nil && pause(ctx); err = check() {
+			log.Warn("waiting for NATS JetStream", "error", err)
+		}
+		go func() {
+			for pause(ctx) && serving.Err() == nil {
+				_ = check() // an outage is no loss
+			}
+		}()
+	}
 	go func() {
 		if err := replica.WaitForLoss(ctx); err != nil {
 			stopServing(err)

@@ -7,26 +7,23 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
+
+	"raftplayground/internal/store/natsconn"
 )
 
 // ErrDataLost means that NATS no longer has what a replica has stored there. The replica can't go on, because what it remembers
 // about owners and journals is wrong now.
 var ErrDataLost = errors.New("NATS has lost data")
 
-const (
-	// lossCheckEvery is the time between two checks for lost data.
-	lossCheckEvery = time.Second
-	// missingAnswers is how many times in a row NATS must answer that it doesn't have the bucket. A server that has just started
-	// may still be catching up.
-	missingAnswers = 10
-)
+// lossCheckEvery is the time between two checks for lost data.
+const lossCheckEvery = time.Second
 
 // WaitForLoss returns an ErrDataLost once NATS has lost the replica's data, or nil when ctx ends. It relies only on what NATS
 // answers, so an outage of any length doesn't count.
 func (r *Replica) WaitForLoss(ctx context.Context) error {
 	ticker := time.NewTicker(lossCheckEvery)
 	defer ticker.Stop()
-	for missing := 0; missing < missingAnswers; {
+	for missing := 0; missing < natsconn.MissingAnswers; {
 		select {
 		case <-ctx.Done():
 			return nil

@@ -78,7 +78,7 @@ func (s *store) found(err error) {
 	h := &s.health
 	switch {
 	case err != nil && h.err == nil:
-		s.options.Log.Error("can't store new clusters, so they are being rejected; existing data is safe", "error", err, "cure", s.cureOf(err))
+		s.options.Log.Error("can't store new clusters, so they are being rejected", "error", err, "cure", s.cureOf(err))
 	case err == nil && h.err != nil:
 		s.options.Log.Info("storage recovered; accepting new clusters again")
 	}
@@ -93,7 +93,7 @@ func (s *store) fails(err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if !h.refuses {
-		s.options.Log.Error("storage is unavailable, so new clusters and commands are being rejected; existing data is safe", "error", err, "cure", s.cureOf(err))
+		s.options.Log.Error("storage is unavailable, so new clusters and commands are being rejected", "error", err, "cure", s.cureOf(err))
 	}
 	h.err = err
 	h.refuses = true

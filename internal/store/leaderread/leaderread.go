@@ -30,6 +30,11 @@ func Message(ctx context.Context, js jetstream.JetStream, stream, subject string
 	return get(ctx, js, stream, map[string]any{"last_by_subj": subject})
 }
 
+// First is Message for the oldest message of a subject.
+func First(ctx context.Context, js jetstream.JetStream, stream, subject string) (*jetstream.RawStreamMsg, error) {
+	return get(ctx, js, stream, map[string]any{"seq": 1, "next_by_subj": subject})
+}
+
 // Find is Message with retries. It returns nil only if the leader says that there is no message. Every error is a
 // storage.ErrUnavailable.
 func Find(ctx context.Context, js jetstream.JetStream, stream, subject string) (*jetstream.RawStreamMsg, error) {

@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -20,7 +21,8 @@ import (
 )
 
 const (
-	streamName    = "playground-records"
+	// StreamName is the name of the store in NATS.
+	StreamName    = "playground-records"
 	subjectPrefix = "playground.record."
 	// usageInterval is how long the stream's size is cached.
 	usageInterval = 5 * time.Second
@@ -31,8 +33,13 @@ const (
 //
 // The size limit is enforced here instead of with the stream's MaxBytes, which would reserve that much disk space.
 type stream struct {
-	js      jetstream.JetStream
-	created time.Time // identifies the stream that was opened: see loss.go
+	js jetstream.JetStream
+
+	// What this process knows about the stream that it opened: see loss.go.
+	created    time.Time
+	marker     atomic.Pointer[jetstream.RawStreamMsg] // the latest one
+	guarded    atomic.Bool                            // Guard has been called
+	hadRecords atomic.Bool
 
 	mu       sync.Mutex
 	used     int64
@@ -47,7 +54,7 @@ func OpenNATS(ctx context.Context, js jetstream.JetStream, log *slog.Logger) (*S
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("stream %s: %w", streamName, err)
+		return nil, fmt.Errorf("stream %s: %w", StreamName, err)
 	}
 	return newStore(&stream{js: js, created: creationTime(info)}, true, log), nil
 }
@@ -55,18 +62,18 @@ func OpenNATS(ctx context.Context, js jetstream.JetStream, log *slog.Logger) (*S
 // openStream creates the stream if it is missing. If several processes do that at once, NATS refuses all but one, because their
 // metadata differs.
 func openStream(ctx context.Context, js jetstream.JetStream) (*jetstream.StreamInfo, error) {
-	opened, err := js.Stream(ctx, streamName)
+	opened, err := js.Stream(ctx, StreamName)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		opened, err = natsconn.Create(func(copies int) (jetstream.Stream, error) {
 			return js.CreateStream(ctx, jetstream.StreamConfig{
-				Name: streamName, Description: "Learner records and assignments of the Raft Playground",
+				Name: StreamName, Description: "Learner records and assignments of the Raft Playground",
 				Subjects: []string{subjectPrefix + ">"}, Storage: jetstream.FileStorage, Replicas: copies, MaxMsgsPerSubject: 1,
 				Metadata: map[string]string{createdKey: time.Now().UTC().Format(time.RFC3339Nano)},
 			})
 		})
 	}
 	if errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
-		opened, err = js.Stream(ctx, streamName)
+		opened, err = js.Stream(ctx, StreamName)
 	}
 	if err != nil {
 		return nil, err
@@ -75,7 +82,7 @@ func openStream(ctx context.Context, js jetstream.JetStream) (*jetstream.StreamI
 }
 
 func (s *stream) get(ctx context.Context, key string) ([]byte, uint64, error) {
-	m, err := leaderread.Find(ctx, s.js, streamName, subjectPrefix+key)
+	m, err := leaderread.Find(ctx, s.js, StreamName, subjectPrefix+key)
 	switch {
 	case err != nil:
 		return nil, 0, err
@@ -108,8 +115,12 @@ func (s *stream) put(ctx context.Context, key string, data []byte, revision uint
 		}
 		return err
 	})
-	if err != nil || !conflict {
+	if err != nil {
 		return err
+	}
+	if !conflict {
+		s.noteRecord(ctx)
+		return nil
 	}
 	if attempts > 1 {
 		// An earlier attempt may have taken effect without a reply. The data includes its time, so it is recognizable.
@@ -142,7 +153,7 @@ func (s *stream) remove(ctx context.Context, key string, revision uint64) error 
 
 func (s *stream) purge(ctx context.Context, key string, upTo uint64) error {
 	return natsconn.Retry(ctx, s.js, func(ctx context.Context) error {
-		opened, err := s.js.Stream(ctx, streamName)
+		opened, err := s.js.Stream(ctx, StreamName)
 		if err != nil {
 			return err
 		}
@@ -151,7 +162,7 @@ func (s *stream) purge(ctx context.Context, key string, upTo uint64) error {
 }
 
 func (s *stream) keys(ctx context.Context, prefix string) (keys []string, err error) {
-	err = leaderread.Each(ctx, s.js, streamName, subjectPrefix+prefix+">", func(m *jetstream.RawStreamMsg) error {
+	err = leaderread.Each(ctx, s.js, StreamName, subjectPrefix+prefix+">", func(m *jetstream.RawStreamMsg) error {
 		if m.Subject != markerSubject {
 			keys = append(keys, strings.TrimPrefix(m.Subject, subjectPrefix))
 		}
@@ -176,7 +187,7 @@ func (s *stream) usage(ctx context.Context) (used, limit int64) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, natsconn.AttemptTimeout)
 	defer cancel()
-	opened, err := s.js.Stream(ctx, streamName)
+	opened, err := s.js.Stream(ctx, StreamName)
 	if err != nil {
 		return used, durableLimit
 	}

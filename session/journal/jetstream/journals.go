@@ -49,7 +49,8 @@ type Journals struct {
 	log    *slog.Logger
 	calls
 
-	marksFail atomic.Bool // the last try to store a mark failed
+	marksFail atomic.Bool                            // the last try to store a mark failed
+	lastList  atomic.Pointer[jetstream.RawStreamMsg] // the message that CheckLoss last read
 }
 
 // Open opens the stream of journals, and creates it if needed. If the servers are away it logs that, and waits for them

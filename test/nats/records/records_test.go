@@ -18,7 +18,12 @@ import (
 
 func open(t *testing.T, line *cluster.Line) *records.Store {
 	t.Helper()
-	client, err := nats.Connect(line.URL(), nats.MaxReconnects(-1), nats.ReconnectWait(10*time.Millisecond), nats.ReconnectBufSize(-1), nats.RetryOnFailedConnect(true))
+	return openOn(t, connect(t, line.URL()))
+}
+
+func connect(t *testing.T, url string) jetstream.JetStream {
+	t.Helper()
+	client, err := nats.Connect(url, nats.MaxReconnects(-1), nats.ReconnectWait(10*time.Millisecond), nats.ReconnectBufSize(-1), nats.RetryOnFailedConnect(true))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,6 +32,11 @@ func open(t *testing.T, line *cluster.Line) *records.Store {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return js
+}
+
+func openOn(t *testing.T, js jetstream.JetStream) *records.Store {
+	t.Helper()
 	s, err := records.OpenNATS(t.Context(), js, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)

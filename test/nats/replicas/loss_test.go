@@ -250,6 +250,66 @@ func TestOtherWaysToEndTheWait(t *testing.T) {
 	witness.wantRecovery("/privacy")
 }
 
+// NATS keeps the replicas' bucket here, so only the damaged stream shows the loss.
+func TestTheLossOfOneStream(t *testing.T) {
+	t.Parallel()
+	volume, archives := t.TempDir(), t.TempDir()
+	single := cluster.StartSingle(t, func(o *server.Options) { o.StoreDir = volume })
+	damage := func(harm func(dir, stream string) error, stream string) {
+		single.Restart(func(o *server.Options) {
+			o.StoreDir = volume
+			if err := harm(volume, stream); err != nil {
+				t.Fatal(err)
+			}
+		})
+	}
+	remove := func(dir, stream string) error { return os.RemoveAll(cluster.StreamDir(dir, stream)) }
+	url, archive := "nats://"+single.Address(), filepath.Join(archives, "nightly.tar.gz")
+	backup := []string{"backup", "-cluster", url, "-wait", "3m", archive}
+	restore := []string{"restore", "-cluster", url, "-wait", "3m", archive}
+	witness := supervise(t, url)
+	var made struct{ ID string }
+	witness.insist(http.MethodPost, "/api/sessions", "{}", &made)
+	witness.command("/s/"+made.ID, `{"do":"write","key":"x","value":"saved"}`)
+	page := witness.enroll()
+	runData(t, backup, "Clusters: 1", "records: 2")
+
+	t.Log("without the journals, homework stays available, and the backup that has them is kept")
+	damage(remove, "playground-journals")
+	witness.waitForLog(`NATS has lost streams.*playground-journals.* cure=.*playground data restore`)
+	witness.text(page)
+	runData(t, backup, "Clusters: 0", "nightly-last-with-clusters.tar.gz")
+	if err := os.Rename(filepath.Join(archives, "nightly-last-with-clusters.tar.gz"), archive); err != nil {
+		t.Fatal(err)
+	}
+	runData(t, restore, "Restored: 1 cluster")
+	if log := witness.log.String(); strings.Contains(log, "is safe") || strings.Contains(log, "answering 503 until NATS has") {
+		t.Errorf("the log is wrong about the journals: %s", log)
+	}
+
+	for _, harm := range []func(dir, stream string) error{cluster.EmptyStream, remove} {
+		t.Log("without the records, the replica waits for a restore")
+		damage(harm, "playground-records")
+		witness.wantWaiting(page)
+		wantDataFailure(t, "NATS has lost data", backup...)
+		runData(t, restore, "Restored: 2 records")
+		witness.wantRecovery(page)
+	}
+	if got := witness.text("/s/" + made.ID + "/scenario"); !strings.Contains(got, `"saved"`) {
+		t.Errorf("after the restores: %s", got)
+	}
+
+	t.Log("emptied journals are logged too")
+	const clustersLost = "NATS has lost stored clusters"
+	runData(t, backup, "The backup is complete")
+	if strings.Contains(witness.log.String(), clustersLost) {
+		t.Error("the replica took a backup for a loss")
+	}
+	damage(cluster.EmptyStream, "playground-journals")
+	witness.waitForLog(clustersLost)
+	witness.text(page)
+}
+
 // One replica can't reach any server, and the other reaches one that has no majority. A lease takes longer to expire than a missing
 // bucket takes to be noticed.
 func TestReplicasOutlastALongOutage(t *testing.T) {
@@ -267,7 +327,7 @@ func TestReplicasOutlastALongOutage(t *testing.T) {
 	servers.Restart(0, 1, 2)
 	for _, r := range all {
 		r.insist(http.MethodPost, "/api/sessions", "{}", nil)
-		if strings.Contains(r.log.String(), "NATS has lost data") {
+		if strings.Contains(r.log.String(), "NATS has lost") {
 			t.Error("a replica took the outage for a loss of data")
 		}
 	}
