@@ -130,7 +130,7 @@
   zh: 第一个领导者也是通过普通的选举产生的。所有服务器启动时都是跟随者，各有一个随机的定时器。最先超时的服务器请求选票，获得过半数即当选。
 - questions:
     - What happens when the leader crashes or goes down?
-  en: The other servers elect a new leader, provided that a majority is still running and connected. The election starts when a follower stops getting heartbeats and times out. Writes pause until then, and no committed write is lost.
+  en: The other servers elect a new leader, provided that a majority is still running and connected. The election starts when a follower stops getting heartbeats and times out. Writes pause meanwhile, and no committed write is lost.
   zh: 只要过半数服务器仍在运行且彼此连通，它们就会选出新领导者。跟随者收不到心跳，超时后便发起选举。选出新领导者之前写入暂停，已提交的写入不会丢失。
 - questions:
     - How do followers detect that the leader has failed?
@@ -447,7 +447,7 @@
   zh: 图 8 说明，之前任期的条目即使已复制到过半数服务器，仍可能被覆盖。因此，领导者只能通过统计副本数来提交自己任期的条目。
 - questions:
     - Why can't a leader commit entries from previous terms by counting replicas?
-  en: A server whose log ends in a later term than that entry could still win an election and overwrite it, even on a majority. Replicating an entry from the leader's own term to a majority rules that out.
+  en: Even on a majority, an old entry can be overwritten, because a server whose log ends in a later term can still win an election. Replicating an entry from the leader's own term to a majority rules that out.
   zh: 因为旧条目即使已在多数派上，最后一个条目任期比它大的服务器仍可能当选并覆盖它。领导者把自己任期的条目复制到多数派之后，才能排除这种可能。
 - questions:
     - How do entries from an earlier term get committed?
@@ -1003,7 +1003,7 @@
   en: Start with the ready-made 45-minute lecture on this site's teaching page. The page also has worksheets, exercises, and figures for your own slides.
   zh: 可以从本站教学页面上现成的 45 分钟讲座开始。那里还有可打印的练习单、习题，以及可放进幻灯片的插图。
 - questions:
-    - How do I embed a cluster with an iframe?
+    - How do I embed an iframe?
     - Where do I find the iframe snippet?
   en: Open Share in the playground, choose Embed, and paste the iframe code into your page. Your readers get a live cluster. For slides or handouts, you can export an image or an animation instead.
   zh: 在实验场中打开“分享”，选择“嵌入”，再把 iframe 代码粘贴到你的网页里，读者就能看到可运行的集群。用于幻灯片或讲义时，也可以导出图片或动画。

@@ -85,8 +85,8 @@
   - en: Where do I find the iframe snippet?
     zh: iframe 片段在哪里？
 /example:
-  - en: How do I embed a cluster with an iframe?
-    zh: 如何用 iframe 嵌入集群？
+  - en: How do I embed an iframe?
+    zh: 如何嵌入 iframe？
 /assignments:
   - en: How do I assign homework and see my students' results?
     zh: 如何布置作业、查看学生的成绩？
