@@ -48,7 +48,7 @@ test("every recognized line of the samples is quoted by a report about that line
   assert.ok(tried > 500, `only ${tried} lines`);
 });
 
-test("a restart is told apart from a server's first start", () => {
+test("a restart is reported, and a server's first start isn't one", () => {
   const restartsIn = (...logs: string[]) => {
     const restarts = read(...logs)?.clusters[0]?.warnings.filter(({ code }) => code === "restart") ?? [];
     return restarts.map(({ fields }) => `${fields["server"]} ${fields["n"]} ${fields["time"]}`);

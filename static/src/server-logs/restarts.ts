@@ -1,4 +1,4 @@
-// Tells a server's restarts from its first start, and from the other lines that each start prints.
+// Separates a server's restarts from its first start, and from the other lines that each start prints.
 
 import type { Entry, Server } from "./fact";
 import { is, namesLeader } from "./scene";
