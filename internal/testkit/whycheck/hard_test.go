@@ -133,6 +133,16 @@ func TestAdviceLeavesNoHungDisk(t *testing.T) {
 	})
 }
 
+// A replay catches up by a snapshot, which lacks the latest entries.
+func TestReplayOfALagEndsAfterTheServerHasCaughtUp(t *testing.T) {
+	s := newScenario(t, 4, 31870511, 0)
+	s.play(func() {
+		for _, a := range s.ask() {
+			passes(t, s.Run, &a.Answer)
+		}
+	})
+}
+
 // One command changes two settings, and only one of them matters.
 func TestNetworkSettingsAreBlamedSingly(t *testing.T) {
 	for _, c := range []struct{ values, want, harmless string }{
