@@ -68,19 +68,27 @@ type advice struct {
 // mostAnswers is how many answers must reach a goal. Advice is tested on only a few copies of the run, so it can be incomplete.
 const mostAnswers = 3
 
+// question can be asked repeatedly.
+type question struct {
+	ask func() why.Answer
+	// isTooLate reports whether an answer says that the goal can't be reached anymore. It is nil if that can't happen.
+	isTooLate func(why.Answer) bool
+}
+
 // follow carries out the advice of an answer, and asks again as long as the goal is missed. With any seed, mostAnswers must reach
 // the goal, unless there was no advice to begin with, or an answer says that it is too late.
-func (a *advice) follow(m *moment, seed uint64, ask func() why.Answer, slowest raft.Micros) {
+func (a *advice) follow(m *moment, seed uint64, q question, slowest raft.Micros) {
 	a.asked++
 	var told []string
 	for len(told) < mostAnswers {
-		answer := ask()
+		answer := q.ask()
 		isFirst := len(told) == 0
 		told = append(told, text(answer))
 		if isFirst && answer.Within == 0 {
 			a.silent++
 		}
-		if !offersHelp(answer) && (isFirst || isTooLate(answer)) {
+		isTooLate := q.isTooLate != nil && q.isTooLate(answer)
+		if !offersHelp(answer) && (isFirst || isTooLate) {
 			return
 		}
 		m.comply(answer, seed, slowest)
@@ -103,16 +111,11 @@ func offersHelp(answer why.Answer) bool {
 	return answer.Within > 0 || slices.ContainsFunc(answer.Obstacles, func(o why.Obstacle) bool { return len(o.Remedies) > 0 })
 }
 
-// isTooLate reports whether an answer says that the entry is lost, or that the client has stopped waiting.
-func isTooLate(answer why.Answer) bool {
-	return slices.Contains([]string{"doomed", "noEntry", "gaveUp", "tookEffect"}, answer.Code)
-}
-
-// judge compares the rates with their limits, which come from the usual seeds at full size.
-func (a *advice) judge(t *testing.T, mostSilent int) {
+// judge compares the rates with their limits, which are a little above the rates that -why.schedules 4000 measures.
+func (a *advice) judge(t *testing.T, mostSilent, mostLate int) {
 	t.Helper()
 	t.Logf("%+v", *a)
-	if a.late > 1+a.asked/300 || a.silent > mostSilent {
+	if a.late > mostLate || a.silent > mostSilent {
 		sweep.MissedTarget(t, "of %d answers, %d named no time, and %d were not enough", a.asked, a.silent, a.late)
 	}
 }
@@ -128,10 +131,10 @@ func TestAdviceGivesLeader(t *testing.T) {
 		m.cleared = serving
 		ask := func() why.Answer { return why.NoLeader(m.c) }
 		if ask().Code != "leads" {
-			a.follow(m, seed, ask, second)
+			a.follow(m, seed, question{ask: ask}, second)
 		}
 	}
-	a.judge(t, 1+a.asked/500)
+	a.judge(t, 1+a.asked/500, 1+a.asked/150)
 }
 
 // The same for the last entry of a log. There may be no way to save it.
@@ -148,9 +151,14 @@ func TestAdviceCommitsEntry(t *testing.T) {
 		if index == 0 || m.cleared(m) {
 			continue
 		}
-		a.follow(m, seed, func() why.Answer { return why.Uncommitted(m.c, index, at) }, second)
+		ask := func() why.Answer { return why.Uncommitted(m.c, index, at) }
+		isLost := func(answer why.Answer) bool {
+			isReplaced := answer.Code == "committed" && answer.LogTerm != term
+			return isReplaced || answer.Code == "doomed" || answer.Code == "noEntry"
+		}
+		a.follow(m, seed, question{ask, isLost}, second)
 	}
-	a.judge(t, a.asked)
+	a.judge(t, 1+a.asked/15, 1+a.asked/100)
 }
 
 // The same for a client's last command, or the same command sent again.
@@ -179,7 +187,8 @@ func TestAdviceAnswersClient(t *testing.T) {
 			answer, _ := explain(m.c, m.history, o.ID)
 			return answer
 		}
-		a.follow(m, seed, ask, 100_000)
+		hasStoppedWaiting := func(answer why.Answer) bool { return answer.Code == "gaveUp" || answer.Code == "tookEffect" }
+		a.follow(m, seed, question{ask, hasStoppedWaiting}, 100_000)
 	}
-	a.judge(t, a.asked/3)
+	a.judge(t, a.asked/3, 1+a.asked/250)
 }
