@@ -84,6 +84,14 @@ func TestCardAddsTheRuleToTheDecidingFacts(t *testing.T) {
 		"a write that was overwritten": {aboutWrite, 2500, splitOffTwo + `
 			510 ` + writeToS1 + `,"pinned":true
 			2000 "healAll"`, `^Only S1 and S2 had x = 1\. That's 2 of 5, not a majority, .* overwrote it\. \| C1 got no result and gave up`},
+		"an overwritten write that a newer one has superseded": {aboutWrite, 2500, splitOffTwo + `
+			1000 ` + writeToS1 + `,"pinned":true
+			1200 "write","key":"x","value":"2"
+			1500 "healAll"`, `overwrote it\. \| C1 got no result[^|]* \| S1 and S2 were cut off[^|]*$`},
+		"a command that only a replay blames stays an experiment": {aboutLeader, 1150, `
+			1000 "timeout","server":"S2"
+			1100 "partition","groups":[["S2","S3"]]
+			1110 "crash","server":"S2"`, `^The leader, S2, crashed\. .* In a replay without the command`},
 		"a dropped message and a setting that didn't matter": {aboutChange, 3000, `
 			3 "drop","message":1
 			200 "network","latency":12000
