@@ -79,6 +79,13 @@ func TestCardAddsTheRuleToTheDecidingFacts(t *testing.T) {
 			1000 ` + writeToS1, `the leader, S\d, doesn't have it yet\. \| .*S1 is down.* C1 retries with`},
 		"a write in the minority": {aboutWrite, 560, splitOffTwo + `
 			510 ` + writeToS1, `^Only S1 and S2 have x = 1\. That's 2 of 5, not a majority, .* \| S1 is the leader for term 1\. .* cut off`},
+		"a write that a retry has left in the minority again": {aboutWrite, 1500, splitOffTwo + `
+			500 "crash","server":"S3"
+			510 ` + writeToS1, `^Only S1 and S2 have x = 1\. That's 2 of 5`},
+		"a crash of the leader that replaced one in the minority": {aboutLeader, 1550, splitOffTwo + `
+			600 "timeout","server":"S3"
+			1500 "crash","server":"S3"
+			1510 "restart","server":"S3"`, `^The leader, S3, crashed\. .* S1 is the leader for term 1\.`},
 		"a write that is doomed": {aboutWrite, 1200, splitOffTwo + `
 			510 ` + writeToS1 + `,"pinned":true`, `^Only S1 and S2 have x = 1\. .* S\d won term \d while S1 still thought it was the leader`},
 		"a write that was overwritten": {aboutWrite, 2500, splitOffTwo + `
