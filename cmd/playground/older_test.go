@@ -27,7 +27,7 @@ import (
 var recordWith = flag.String("record", "", "add a fixture to testdata/older by running this executable")
 
 const (
-	newestFixture = "testdata/older/272454eb" // the only one that -short opens
+	newestFixture = "testdata/older/ae271ad1" // the only one that -short opens
 	fixtureBackup = "backup.tar.gz"
 )
 
