@@ -20,7 +20,7 @@ var versionConstants = map[string][]string{
 // movedPackages maps the baseline's internal packages to their current paths.
 var movedPackages = map[string]string{}
 
-// The baseline is the API of commit 272454eb. If this test fails, restore
+// The baseline is the API of commit ae271ad1. If this test fails, restore
 // the old name, signature or value, and add what you need next to it. New constants go at the end of an iota list.
 func TestAPIIsBackwardCompatible(t *testing.T) {
 	data, err := os.ReadFile("testdata/baseline.zip")
