@@ -102,7 +102,7 @@
   zh: 可以，如果没有候选人获得过半数选票，这个任期就没有领导者。Raft 只保证每个任期最多有一个领导者。
 - questions:
     - What does a server do with a message from a lower or higher term?
-  en: It rejects a request from a lower term, and adopts a higher term and becomes a follower. A rejection carries the server's own term, so the outdated sender catches up.
+  en: It rejects a request from a lower term, but if it sees a higher term, it adopts that term and becomes a follower. A rejection carries the server's own term, so the outdated sender catches up.
   zh: 任期更小的请求一律拒绝；看到更大的任期，则更新自己的任期并变成跟随者。拒绝时会带上自己的任期，让落后的发送者得以更新。
 - questions:
     - Does Raft need synchronized clocks?
@@ -270,8 +270,8 @@
   zh: Raft 没有规定上限，但集群一般只有三、五或七个投票者。领导者要把每个条目发给每个跟随者，服务器越多负担越重。etcd 建议不超过七台。
 - questions:
     - What if the cluster splits into two equal halves?
-  en: The cluster can't commit new writes until the network recovers, because a majority is more than half. Nothing that was already committed is lost.
-  zh: 网络恢复之前，集群无法提交新的写入，因为多数派必须超过一半。已经提交的数据不会丢失。
+  en: Neither half can commit new writes, because a majority is more than half of the voters. Nothing that was already committed is lost, and writes resume when the network heals.
+  zh: 两边都无法提交新的写入，因为多数派必须超过投票者的一半。已提交的数据不会丢失，网络恢复后即可继续写入。
 - questions:
     - How do I recover when a majority of servers is lost for good?
   en: Restore a backup into a new cluster, or force a new configuration on the most up-to-date survivor. Raft can't do this itself, and either way can lose committed writes. The lost servers must never return with their old data.
@@ -326,7 +326,7 @@
 - questions:
     - What is the difference between nextIndex and matchIndex, and why have both?
   en: nextIndex is the leader's guess at which entry to send a follower next, and matchIndex is the highest entry that the follower has confirmed. A guess is enough for sending, but only confirmed copies count toward a commit.
-  zh: nextIndex 是领导者对下一条该发给跟随者的条目的猜测，matchIndex 是跟随者已确认的最大索引。发送靠猜测就够了，提交却只能统计已确认的副本。
+  zh: nextIndex 是领导者估计的下一个待发送条目的索引，matchIndex 是跟随者已确认的最大索引。发送靠估计就够了，提交却只能统计已确认的副本。
 - questions:
     - Why does a follower set commitIndex to min(leaderCommit, index of last new entry)?
   en: The follower has verified its log only up to the last entry that this message covers. Anything after that may be left over from an old leader, and could differ from what the current leader has committed.
@@ -384,7 +384,7 @@
   zh: 不会，除了把条目压缩进快照，领导者只会向日志追加条目。退位之后，它未提交的条目才可能被后来的领导者覆盖。
 - questions:
     - How can the leader back up nextIndex faster than one entry at a time?
-  en: The follower adds a hint to its rejection, such as the conflicting entry's term and its first index in that term. The leader can then skip a whole term per rejection. This optional optimization only saves time.
+  en: The follower adds a hint to its rejection, such as the conflicting entry's term and the first index it stores for that term. The leader can then skip a whole term per rejection. This optional optimization only saves time.
   zh: 让跟随者在拒绝时附上提示，例如冲突条目的任期，以及自己日志中该任期的第一个索引。这样每被拒绝一次，领导者就能跳过整个任期。这是可选的优化，只为节省时间。
 - questions:
     - Why delete all the entries after a conflict?
@@ -420,7 +420,7 @@
 - questions:
     - What does up to date mean when comparing two logs?
   en: The log whose last entry has the higher term is more up to date. If the last terms are equal, the longer log is.
-  zh: 最后一个条目任期更大的日志更新。如果任期相同，则更长的日志更新。
+  zh: 先比较最后一个条目的任期，任期较大的日志较新。任期相同时，较长的日志较新。
 - questions:
     - Why doesn't the longest log win the election?
   en: A long log may be full of uncommitted entries from a cut-off leader, and lack entries that were committed later. So voters compare the terms of the last entries first, and length only breaks a tie.
@@ -436,7 +436,7 @@
 - questions:
     - Must the leader have the newest log of all servers?
   en: No, its log only has to be at least as up to date as those of a majority, counting itself. That guarantees that it has every committed entry. Another server may have newer, uncommitted ones.
-  zh: 不一定，它的日志只需不比某个多数派（包括自己）中的任何一台旧。这足以保证它拥有全部已提交条目。别的服务器可能还有更新的未提交条目。
+  zh: 不一定，只要过半数服务器（包括自己）的日志都不比领导者的新即可。这足以保证领导者拥有全部已提交条目。别的服务器可能还有较新的未提交条目。
 - questions:
     - Which servers can be elected leader?
   en: Any voter can win if it reaches a majority, counting itself, whose logs are no more up to date than its own. Learners can't be elected.
@@ -464,8 +464,8 @@
 - questions:
     - Why does a new leader always have all committed entries?
     - How does Raft guarantee that committed data is never lost?
-  en: A committed entry is on a majority, and a leader needs votes from a majority, so some voter has the entry. That voter refuses less up-to-date logs. With Raft's commit rule, this keeps out every candidate lacking the entry.
-  zh: 已提交的条目保存在多数派上，而当选也需要多数派的选票，所以总有一个投票者拥有该条目。它不会投给日志比自己旧的候选人，再加上提交规则，缺少该条目的候选人都无法当选。
+  en: A server that lacks a committed entry can't be elected, so no leader overwrites one. The entry is on a majority, so every majority includes a server that has it. That server refuses candidates with less up-to-date logs.
+  zh: 缺少已提交条目的服务器无法当选，所以领导者不会覆盖这些条目。已提交的条目保存在多数派上，任何多数派中都有服务器拥有该条目，而这台服务器不会投给日志比自己旧的候选人。
 - questions:
     - How is Leader Completeness proved?
   en: "By contradiction: take the first later leader that lacks a committed entry. One of its voters had the entry, and found the candidate's log at least as up to date. That implies the candidate had the entry too."
@@ -548,8 +548,8 @@
   zh: 写入仍然是已提交的，客户端超时后会重试。有会话机制时，状态机能认出重试并返回保存的结果；没有时，写入可能生效两次。
 - questions:
     - Can a write that timed out or failed still be committed later?
-  en: Yes, a timeout or a leader change doesn't remove the entry from the logs, so it can still be committed. A write has definitely failed only if you know that it was never appended, or can no longer commit.
-  zh: 有可能，超时或领导者切换并不会自动删除条目，它仍可能被提交。只有确知它从未写入日志，或者再也无法提交，才能断定写入失败。
+  en: Yes, the entry can remain in the logs after a timeout or a leader change, and be committed later. A write has definitely failed only if you know that it was never appended, or can no longer commit.
+  zh: 有可能，超时或领导者切换后，条目可能还留在日志中，之后被提交。只有确知它从未写入日志，或者再也无法提交，才能断定写入失败。
 - questions:
     - How does Raft avoid executing a retried request twice?
     - How are duplicates detected, for exactly-once or idempotent writes?
@@ -561,7 +561,7 @@
   zh: 读请求不必写日志：领导者向多数派确认自己仍是领导者后，就可以直接从状态机读取。前提是它已提交过本任期的条目，并应用了已提交的条目。
 - questions:
     - How does ReadIndex give linearizable reads?
-  en: The leader notes its commit index, confirms its leadership with a majority, and answers once it has applied that index. The read then reflects every earlier write. A new leader must first commit an entry from its own term.
+  en: The leader notes its commit index, confirms its leadership with a majority, and answers once it has applied that index. The read then reflects every completed write. A new leader must first commit an entry from its own term.
   zh: 领导者记下当前的 commitIndex，向多数派确认自己的领导地位，等应用到该索引后再回复。这样就能读到之前完成的所有写入。新领导者必须先提交一条自己任期的条目。
 - questions:
     - Why must the leader contact a majority before a read?
@@ -687,8 +687,8 @@
   zh: 因为它的日志是空的，不知道有哪些投票者，也就无法判断多数派。如果只算自己，它就会在没有任何已提交条目的情况下成为领导者。
 - questions:
     - Can a removed server disrupt the cluster?
-  en: Yes, it stops getting heartbeats and may never learn that it was removed, so it keeps starting elections with higher terms. Raft's remedy is for servers to ignore vote requests while they're hearing from a leader.
-  zh: 会，它收不到心跳，又可能不知道自己已被移除，于是不断用更大的任期发起选举。Raft 的对策是：服务器只要还能收到领导者的消息，就忽略投票请求。
+  en: "Yes, it stops getting heartbeats and may never learn that it was removed, so it keeps starting elections with higher terms. The fix is the leader stickiness option: servers ignore vote requests while they hear from a leader."
+  zh: 会，它收不到心跳，又可能不知道自己已被移除，于是不断用更大的任期发起选举。对策是开启领导者粘性选项：服务器只要还能收到领导者的消息，就忽略投票请求。
 
 # Snapshots
 - questions:
@@ -744,8 +744,8 @@
   zh: 拥有多数派的一侧继续工作，必要时选出新领导者，少数派一侧则无法提交新的写入。网络恢复后，少数派会追上日志，其中冲突的条目被覆盖。
 - questions:
     - Does an isolated leader know that it has been replaced?
-  en: No, it finds out only when a message with a higher term reaches it. Until then it can't commit new writes. With the CheckQuorum option, it steps down by itself after losing contact with a majority.
-  zh: 不知道，它要等收到带有更大任期的消息才会发现。在此之前，它无法提交新的写入。如果开启了 CheckQuorum 选项，它联系不上多数派时会主动退位。
+  en: No, it finds out only when a message with a higher term reaches it. Even before that, it can't commit new writes. With the CheckQuorum option, it steps down by itself after losing contact with a majority.
+  zh: 不知道，它要等收到带有更大任期的消息才会发现。即使还没发现，它也无法提交新的写入。如果开启了 CheckQuorum 选项，它联系不上多数派时会主动退位。
 - questions:
     - Can a leader in the minority partition still accept writes?
   en: It can append writes to its log, but can't commit them without a majority. Its clients get no confirmation, and a new leader may later overwrite those entries.
@@ -756,7 +756,7 @@
   zh: 已提交的写入会保留，与新领导者日志冲突的条目则被覆盖。这些条目从未提交，客户端也从未得到成功的答复。
 - questions:
     - What happens when an old leader comes back after a pause?
-  en: It steps down as soon as it sees the new, higher term, and follows the new leader. Until then it can't commit new writes, because a majority rejects its old term.
+  en: It steps down as soon as it sees the new, higher term, and follows the new leader. Even before that, it can't commit new writes, because a majority rejects its old term.
   zh: 它一看到更大的新任期就会退位，转而跟随新领导者。在此之前它也无法提交新的写入，因为多数派会拒绝它的旧任期。
 - questions:
     - How does Raft prevent split brain?
@@ -764,8 +764,8 @@
   zh: 每次选举和提交都需要多数派，而分区后最多只有一侧拥有多数派。旧领导者可能仍自认为是领导者，但无法提交新的写入。
 - questions:
     - Is the minority side available during a partition?
-  en: No, the minority can't commit writes or confirm that its data is current, because both take a majority. Its clients must wait, or reach the other side.
-  zh: 不能，少数派既无法提交写入，也无法确认自己的数据是最新的，因为两者都需要多数派。客户端只能等待，或者改连另一侧。
+  en: Not for writes or linearizable reads, because both need a majority. Clients that need those must wait, or reach a side that has a majority.
+  zh: 不能提供写入和线性一致读，因为两者都需要多数派。需要这两种操作的客户端只能等待，或者改连多数派一侧。
 - questions:
     - What if only one follower can't reach the leader?
   en: That follower times out and starts an election, and in basic Raft its higher term can depose a healthy leader. The PreVote option prevents that, as long as a majority still hears from the leader.
@@ -788,24 +788,24 @@
   zh: 会，在基本的 Raft 中，服务器断网期间不断增大任期，恢复连接后就会迫使领导者退位。PreVote 选项能避免这样的跟随者干扰正常的领导者。
 - questions:
     - What is PreVote, and what problem does it solve?
-  en: PreVote is an option that stops a server that can't win from deposing a healthy leader. Before raising its term, the server asks whether a majority would vote for it. Servers that still hear from a leader say no.
-  zh: 预投票是一个选项，用来防止选不上的服务器迫使正常的领导者退位。服务器在增大任期之前，先询问多数派是否愿意投票。仍能收到领导者消息的服务器会拒绝。
+  en: PreVote is an option that stops a poorly connected server from deposing a healthy leader. Before raising its term, the server asks whether a majority would vote for it. Servers that still hear from a leader say no.
+  zh: 预投票（PreVote）是一个选项，用来防止网络不畅的服务器迫使正常的领导者退位。服务器在增大任期之前，先询问多数派是否愿意投票。仍能收到领导者消息的服务器会拒绝。
 - questions:
     - How does Raft handle an asymmetric, one-way network failure?
   en: "Basic Raft stays safe, but it can stall or keep changing leaders. Two options help: PreVote quiets a follower that can't hear the leader, and CheckQuorum makes a leader that can't hear a majority step down."
   zh: 基本的 Raft 仍然安全，但可能卡住或反复更换领导者。两个选项可以缓解：PreVote 使收不到领导者消息的跟随者不再干扰，CheckQuorum 使收不到多数派响应的领导者退位。
 - questions:
     - Does a leader step down when it loses contact with the majority?
-  en: Only with the CheckQuorum option, which makes it step down after an election timeout without hearing from a majority. In basic Raft, it remains the leader, unable to commit, until it sees a higher term.
-  zh: 只有开启 CheckQuorum 选项才会：一个选举超时内没收到多数派的响应，领导者就退位。在基本的 Raft 中，它虽然无法提交，却要等看到更大的任期才退位。
+  en: "Yes with the CheckQuorum option, which the Raft dissertation describes: it steps down after an election timeout without hearing from a majority. In the Raft paper, it remains the leader, unable to commit, until it sees a higher term."
+  zh: 开启 CheckQuorum 选项（见 Raft 博士论文）就会：一个选举超时内没收到多数派的响应，领导者就退位。按最初的 Raft 论文，领导者虽然无法提交，却要等看到更大的任期才退位。
 - questions:
     - What if the leader can send but can't receive?
   en: "Basic Raft gets stuck: the leader gets no acknowledgments, so it can't commit, while its heartbeats prevent an election. The CheckQuorum option makes it step down, so that the others can elect a working leader."
   zh: 基本的 Raft 会卡住：领导者收不到确认，无法提交，它的心跳却又阻止了选举。CheckQuorum 选项会让它退位，使其他服务器能选出正常的领导者。
 - questions:
     - Do I need both PreVote and CheckQuorum? What is leader stickiness?
-  en: "Yes, they solve different problems: PreVote stops needless elections, and CheckQuorum removes a leader that has lost its majority. Leader stickiness, usually enabled with CheckQuorum, makes servers ignore vote requests while they're hearing from a leader."
-  zh: 建议都开启，它们解决的问题不同：PreVote 避免不必要的选举，CheckQuorum 让失去多数派的领导者退位。领导者粘性通常随 CheckQuorum 开启，指服务器还能收到领导者的消息时忽略投票请求。
+  en: Both options are recommended, although safety needs neither. PreVote stops needless elections, and CheckQuorum makes a leader without a majority step down. Leader stickiness, which etcd enables with CheckQuorum, makes servers ignore vote requests while they hear from a leader.
+  zh: 建议两个选项都开启，但安全性不依赖它们。PreVote 避免不必要的选举，CheckQuorum 让失去多数派的领导者退位。领导者粘性指还能收到领导者的消息时忽略投票请求，etcd 随 CheckQuorum 一起开启。
 - questions:
     - Can Raft get stuck without a leader in a partial partition?
   en: Yes, for example if the only server that can reach a majority has an outdated log. With the PreVote and CheckQuorum options, Raft recovers as long as some majority of servers can all reach one another.
@@ -822,8 +822,8 @@
   zh: 随机范围应远大于投票请求的传输时间，这样通常会有一个候选人抢先。常见的做法是让上限为下限的两倍，例如论文中的 150–300 ms。
 - questions:
     - How should I choose the election timeout?
-  en: Make it at least ten times as long as a round trip plus a disk write. The paper suggests 150–300 ms on a fast network, while etcd defaults to one second. Longer timeouts make failover slower.
-  zh: 至少应是一次往返加一次写盘时间的十倍。论文对快速网络的建议是 150–300 ms，etcd 的默认值是 1 秒。超时越长，故障切换越慢。
+  en: Make it at least ten times the sum of a round trip and a disk write. The paper suggests 150–300 ms on a fast network, while etcd defaults to one second. Longer timeouts make failover slower.
+  zh: 至少应是一次往返与一次写盘时间之和的十倍。论文对快速网络的建议是 150–300 ms，etcd 的默认值是 1 秒。超时越长，故障切换越慢。
 - questions:
     - What happens if the election timeout is too short?
   en: Followers start needless elections, and candidates may time out before their votes arrive. The cluster keeps changing leaders, or elects none at all. Committed data stays safe.
@@ -834,15 +834,15 @@
   zh: 因为在 etcd 等系统中，领导者写盘时心跳也要等待，写得太久就像宕机一样。投票也必须写入磁盘，所以选举本身也可能超时。
 - questions:
     - Does adding more nodes make the cluster slower or faster?
-  en: "More servers don't make writes faster, and under heavy load they make them slower, because the leader sends every entry to every follower. At light load, latency barely changes: a commit still takes one round trip."
-  zh: 增加服务器不会让写入更快，高负载下反而更慢，因为领导者要把每个条目发给每个跟随者。低负载时延迟几乎不变，提交仍然只需一次往返。
+  en: "More servers rarely make writes faster, and under heavy load they make them slower, because the leader sends every entry to every follower. At light load, latency barely changes: a commit still takes one round trip."
+  zh: 增加服务器一般不会让写入更快，高负载下反而更慢，因为领导者要把每个条目发给每个跟随者。低负载时延迟几乎不变，提交仍然只需一次往返。
 - questions:
     - Does one slow follower slow down writes?
-  en: Hardly, as long as the other servers form a majority, because the leader waits only for the fastest majority. It does matter in a two-server cluster, or when failures leave no majority without it.
+  en: Not much, as long as the other servers form a majority, because the leader waits only for the fastest majority. It does matter in a two-server cluster, or when failures leave no majority without it.
   zh: 只要其余服务器能构成多数派，就几乎不会，因为领导者只等最快的多数派。如果集群只有两台，或者其他故障使多数派少不了这个慢跟随者，写入就会变慢。
 - questions:
     - What if the leader is slow but not dead?
-  en: Raft won't replace it as long as its heartbeats keep arriving, so every write stays slow. You have to detect that with your own monitoring, and move leadership to another server.
+  en: Raft won't replace it as long as its heartbeats arrive on time, so every write stays slow. You have to detect that with your own monitoring, and move leadership to another server.
   zh: 只要心跳还能按时到达，Raft 就不会替换它，所有写入都会一直很慢。这需要靠自己的监控来发现，再让别的服务器担任领导者。
 - questions:
     - How does Raft perform across data centers or regions?
@@ -872,12 +872,12 @@
   zh: 共识是指各服务器就某个被提议的值达成一致，原子广播是指各服务器按相同顺序交付相同的消息。两个问题是等价的，解决了一个就能解决另一个。
 - questions:
     - How does Raft compare with fully synchronous replication?
-  en: Fully synchronous replication waits for every copy, while Raft waits only for a majority. One slow or failed server therefore blocks all synchronous writes, but Raft keeps working without a minority of its servers.
-  zh: 全同步复制要等所有副本确认，Raft 只等多数派。因此一台服务器变慢或故障，就会阻塞全同步复制的所有写入，而 Raft 在少数服务器故障时仍能工作。
+  en: Fully synchronous replication waits for every copy, while Raft waits only for a majority. One slow or failed server therefore holds up every synchronous write, while Raft keeps working as long as a majority responds.
+  zh: 全同步复制要等所有副本确认，Raft 只等多数派。因此一台服务器变慢或故障，就会拖住全同步复制的所有写入，而 Raft 在少数服务器故障时仍能工作。
 - questions:
     - How does Raft differ from leaderless quorum replication?
-  en: Raft agrees on one order of writes before applying them, while leaderless systems such as Cassandra accept concurrent writes and reconcile them later. Overlapping quorums alone don't make operations such as compare-and-set safe.
-  zh: Raft 先就写入顺序达成一致再应用，而 Cassandra 等无主系统先接受并发写入，事后再调和。仅靠读写 Quorum 相交，不能保证比较并交换（CAS）之类的操作正确。
+  en: Raft agrees on one order of writes before applying them, while leaderless systems such as Cassandra normally accept concurrent writes and reconcile them later. Overlapping quorums alone don't make operations such as compare-and-set safe.
+  zh: Raft 先就写入顺序达成一致再应用，而 Cassandra 等无主系统通常先接受并发写入，事后再解决冲突。仅靠读写 Quorum 相交，不能保证比较并交换（CAS）之类的操作正确。
 - questions:
     - Can commands use the current time or random numbers?
   en: Not while they're being applied, because each server would get a different result from the same log. Have the leader pick the time or random number once, and put that value in the entry.
@@ -922,7 +922,7 @@
 # Paxos and other systems
 - questions:
     - How does Paxos work?
-  en: A proposer first collects promises for its ballot from a majority of acceptors, and then asks them to accept a value. It must use the highest-ballot value that they report, if any. A majority accepting chooses the value.
+  en: A proposer collects promises for its ballot from a majority of acceptors, then asks them to accept a value. It must use the highest-ballot value that they report, if any. The value is chosen once a majority accepts it.
   zh: 提议者先为自己的提案编号收集过半数接受者的承诺，再请求它们接受一个值。如果承诺中报告了已接受的值，就必须采用编号最大的那个。过半数接受后，值即被选定。
 - questions:
     - Why does Paxos need two phases?
@@ -930,7 +930,7 @@
   zh: 因为要先用第一阶段找出可能已被选定的值，并挡住编号更小的提案，第二阶段才能安全地让值被接受。没有第一阶段，提议者就可能推翻之前的决定。
 - questions:
     - What do prepare and promise do in Paxos?
-  en: Prepare asks acceptors to reject all lower ballots, and a promise agrees and reports the last proposal that the acceptor accepted. With promises from a majority, the proposer knows which value it may safely propose.
+  en: Prepare asks acceptors to reject all lower ballots, and each acceptor that agrees replies with a Promise, reporting the last proposal it accepted. With promises from a majority, the proposer knows which value it may safely propose.
   zh: 提议者用 Prepare 请求接受者不再接受编号更小的提案，接受者用 Promise 作出承诺，并报告自己最近接受的提案。得到过半数承诺后，提议者就知道可以安全地提议哪个值。
 - questions:
     - When is a value chosen in Paxos?
@@ -983,17 +983,17 @@
 - questions:
     - How do I build a distributed lock with consensus?
   en: "Take the lock with a compare-and-set through the log: set the key to your name only if it's empty. The log's order picks one winner. Add an expiry for crashed owners, and a fencing token for paused ones."
-  zh: 通过日志执行一次比较并交换（CAS）来加锁：只有键为空时才写入自己的名字。日志的顺序保证只有一个成功者。再用过期时间应对持有者崩溃，用防护令牌应对持有者暂停。
+  zh: 通过日志执行一次比较并交换（CAS）来加锁：只有键为空时才写入自己的名字。日志的顺序保证只有一个成功者。再用过期时间应对持有者崩溃，用防护令牌（fencing token）应对持有者暂停。
 - questions:
     - What if a lock expires while its owner is paused?
   en: The old owner may resume and overwrite the new owner's data, unless the storage checks fencing tokens. Each owner gets a higher token, and the storage rejects writes with a lower token than one it has seen.
-  zh: 要让存储检查防护令牌，否则旧持有者恢复后可能覆盖新持有者的数据。每个新持有者得到更大的令牌，存储拒绝令牌比已见过的更小的写入。
+  zh: 要让存储检查防护令牌（fencing token），否则旧持有者恢复后可能覆盖新持有者的数据。每个新持有者都得到更大的令牌；存储记住见过的最大令牌，拒绝令牌更小的写入。
 
 # This site
 - questions:
     - How do I test or debug my own Raft implementation?
-  en: Load your program's output into this site's debugger, and step through its servers, logs and messages. The debugger shows where the run violates a safety property, or why it gets stuck.
-  zh: 把程序的输出载入本站的调试工具，逐步查看各服务器、日志和消息。工具会指出这次运行在哪里违反了安全性，或者为什么卡住。
+  en: Load a trace of your program into this site's debugger, and step through its servers, logs and messages. The debugger can show where the run violates a safety property, or why it gets stuck.
+  zh: 把程序的运行记录（trace）载入本站的调试工具，逐步查看各服务器、日志和消息。工具可以指出这次运行在哪里违反了安全性，或者为什么卡住。
 - questions:
     - How do I implement Raft myself?
   en: Start with elections, then add log replication and persistence, following Figure 2 of the Raft paper. This site's project takes you through it in ten short stages of JavaScript, and runs your code on five simulated servers.
