@@ -52,7 +52,7 @@ func watchStorage(
 	checkJournals := func() error {
 		hasLost, err := clusters.CheckLoss(ctx)
 		if hasLost {
-			log.Error("NATS has lost stored clusters", "cure", restoreCure)
+			log.Error("NATS has lost stored clusters", "cure", "unless you just did, "+restoreCure) // a restore recreates a missing stream
 		}
 		return err
 	}
