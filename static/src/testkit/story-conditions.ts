@@ -221,16 +221,28 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ousters().some((old) => old.server === claim.leader && old.seq > seq),
     );
 
-  const roles: Verdicts<"wasLeader" | "wasCandidate" | "follower"> = {
+  /** Whether a server was the working leader just before a crash, or before the other crashes of that instant. */
+  const ledUntil = (crash: EventOf<"crashed"> | undefined, name: string | undefined): boolean => {
+    const earlier = run.moments.filter(({ seq }) => seq < (crash?.seq ?? 0));
+    const isSameBlow = ({ at, action }: Moment): boolean => at === crash?.at && action?.do === "crash";
+    return [earlier.at(-1), earlier.filter((then) => !isSameBlow(then)).at(-1)].some((then) => then?.leader === name);
+  };
+  const wereCrashed = (): boolean =>
+    each(({ Name, Up }) => !Up && ever(({ action }) => action?.do === "crash" && action.server === Name));
+
+  const roles: Verdicts<"wasLeader" | "wasOldLeader" | "wasCandidate" | "follower"> = {
     wasLeader: () => chapter.some((then) => then.leader === claim.server),
+    wasOldLeader: () => named(claim.server, before).Role === "leader" && before.leader !== claim.server && !server.Up,
     wasCandidate: () => runs(named(claim.server, before)),
-    follower: () =>
-      run.moments.filter((then) => then.seq < now.seq && named(claim.server, then)?.Up).at(-1)?.leader === claim.server,
+    follower: () => ledUntil(since(0, "crashed", { server: claim.server }).at(-1), claim.server),
   };
   const lines: Verdicts<LineKind> = {
     event: () => now.action ?? happened({ kind: "snapshot", server: claim.server }),
-    crash: () => claim.servers?.length === 0 || didTo("crash")(),
-    crashLeader: () => didTo("crash")() && (claim.servers?.length === 0 || before.leader === now.action?.server),
+    crash: () => claim.servers?.length === 0 || didTo("crash")() || (did("wipe", "force") && wereCrashed()),
+    crashLeader: () =>
+      (did("crash") || claim.servers?.length === 0) &&
+      wereCrashed() &&
+      ledUntil(since(began, "crashed", { server: claim.leader }).at(-1), claim.leader),
     restart: didTo("restart"),
     restartEmpty: () =>
       didTo("restart")() &&
@@ -420,6 +432,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     stale: isStale,
     unanswered: outcome("unknown"),
     stalled: isStalled,
+    allDown: () => now.servers.every(({ Up }) => !Up),
     splitVote: () => isOut() && nobodyWins(),
     campaign: () => each((one) => runs(one) && (wasTimedOut(one.Name) || (isOut() && one.Reach.Reached))),
     replaced: () =>
@@ -502,6 +515,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     halfway: () => later.every((then) => named(now.leader, then).Reach.Old),
   };
   const remarks: Verdicts<Remark> = {
+    onDisk: () => now.servers.every(({ Up, Last, Saved }) => !Up && Last === Saved),
     tooFew: () => isStalled() && (claim.have === 0 || now.servers.some(counts)),
     cutOff: isCutOff,
     waits: isOut,

@@ -27,6 +27,7 @@ export function fittingQuestion(story: Story): Question | undefined {
       if (request?.outcome === "ok") return { ask: "slow", operation: request.id };
       break;
     case "stalled":
+    case "allDown":
     case "cutOff":
     case "noWinner":
     case "splitVote":

@@ -47,11 +47,24 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   // Counted drops are still one story.
   const missing = (deed.times ?? 0) > 1 ? plot.missing : own.missing;
   const earlier = plot.acted === event.at ? undefined : continued(plot, deed);
+  const together = withEarlierCrashes(own, line);
+  if (together) return say({ ...next, missing, lines: lines.slice(0, -1) }, together);
   if (earlier === undefined) return say({ ...next, missing }, line);
   const servers = [...new Set([...(earlier.servers ?? []), ...(deed.servers ?? [])])].sort();
   const requests = deed.requests && [...(earlier.requests ?? []), ...deed.requests];
   const both = requests ? { requests } : { servers };
   return say({ ...next, asking: plot.asking }, { ...line, ...both });
+}
+
+/** Crashes at one instant are one line, even if the leader is among them. */
+function withEarlierCrashes({ lines }: Plot, line: Line): Line | undefined {
+  const last = lines.at(-1);
+  if (last?.event.kind !== "crashed" || line.event.kind !== "crashed" || last.event.at !== line.event.at)
+    return undefined;
+  const leader = last.leader ?? line.leader;
+  if (leader === undefined) return undefined;
+  const servers = [...(last.servers ?? []), ...(line.servers ?? [])].sort();
+  return { ...last, kind: "crashLeader", servers, leader, role: last.role ?? line.role };
 }
 
 /** The previous action, if this one is more of the same. A timeout or a write goes on only until it has an outcome. */
@@ -74,6 +87,8 @@ function roleOf(plot: Plot, { kind, servers }: Claim<Deed>, { event, before }: S
   if (!isFault(event) && kind !== "remove") return undefined;
   // These actions name servers or links that they don't harm, and crashLeader has the role in its text.
   if (/^(crashLeader|drop|settingsOf)$/.test(kind) || event.kind === "forced") return undefined;
+  if (event.kind === "crashed" && isOldLeader(before, event.server))
+    return { kind: "wasOldLeader", server: event.server };
   const hit = servers ?? (event.kind === "link" ? [event.from, event.to] : "server" in event ? [event.server] : []);
   const leader = workingLeader(before)?.server;
   if (leader && hit.includes(leader)) return { kind: "wasLeader", server: leader };
@@ -81,23 +96,37 @@ function roleOf(plot: Plot, { kind, servers }: Claim<Deed>, { event, before }: S
   return candidate && { kind: "wasCandidate", server: candidate.server };
 }
 
+/** Whether a server still thinks it leads, although no majority follows it. Its rival for one term is no newer than it is. */
+function isOldLeader(state: State, name: string): boolean {
+  const { role, currentTerm } = serverOf(state, name) ?? {};
+  return role === "leader" && currentTerm !== workingLeader(state)?.currentTerm;
+}
+
 function withoutCrash(plot: Plot, server: string): Plot {
   const last = plot.lines.at(-1);
   if (last?.event.kind !== "crashed") return plot;
   const servers = last.servers?.filter((one) => one !== server) ?? [];
   const role = last.role?.server === server ? undefined : last.role;
-  return { ...plot, lines: [...plot.lines.slice(0, -1), ...(servers.length > 0 ? [{ ...last, servers, role }] : [])] };
+  const others: Line = last.leader === server ? { ...last, kind: "crash", leader: undefined } : last;
+  return {
+    ...plot,
+    lines: [...plot.lines.slice(0, -1), ...(servers.length > 0 ? [{ ...others, servers, role }] : [])],
+  };
 }
 
 const asEvent = { kind: "event" } as const;
 
 function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undefined {
   switch (event.kind) {
-    case "crashed":
-      return {
-        kind: workingLeader(before)?.server === event.server ? "crashLeader" : "crash",
-        servers: [event.server],
-      };
+    case "crashed": {
+      const { server } = event;
+      // The earlier crashes of this instant may have taken the leader's majority.
+      const followsCrash = plot.acted === event.at && plot.lines.at(-1)?.event.kind === "crashed";
+      const ledUntilNow = followsCrash && plot.ledBy === server && serverOf(before, server)?.role === "leader";
+      if (ledUntilNow || workingLeader(before)?.server === server)
+        return { kind: "crashLeader", servers: [server], leader: server };
+      return { kind: "crash", servers: [server] };
+    }
     case "restarted":
       if (plot.acted === event.at && plot.lines.at(-1)?.event.kind === "forced") return undefined;
       if (plot.wiped?.includes(event.server) && event.lastIndex === 0 && event.hardState.currentTerm === 0)

@@ -55,6 +55,8 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
 }
 
 export function outage(plot: Plot, state: State): Ending {
+  const isDark = state.servers.length > 1 && state.servers.every(({ status }) => status === "crashed");
+  if (isDark) return surprise(end({ kind: "allDown" }, { kind: "onDisk" }), needsMajority(state));
   const blocks = obstacles(state);
   const last = leading(state);
   if (wayOut(state)) {
@@ -121,7 +123,7 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   if (lineOf(plot, "members"))
     return end({ kind: "members", all: config.voters.length }, voters(plot, state) ?? without ?? data);
   // It goes without saying that a leader which has just crashed is missing.
-  const others = String(without?.servers) === String(lineOf(plot, "crashLeader")?.servers) ? undefined : without;
+  const others = String(without?.servers) === lineOf(plot, "crashLeader")?.leader ? undefined : without;
   const request = state.workload ? undefined : newest(plot.requests);
   const tie = tiebreak(plot, state, leader);
   // A visitor who causes a split vote wants to know what ends it.

@@ -34,7 +34,9 @@ export function followLeadership(plot: Plot, { event, before, after }: Step): Pl
         : plot;
     case "crashed": {
       const others = plot.crashedAsLeader.filter((name) => name !== event.server);
-      const crashedAsLeader = workingLeader(before)?.server === event.server ? [...others, event.server] : others;
+      const line = lineOf(plot, "crashLeader");
+      const wasLeader = line?.leader === event.server && line === plot.lines.at(-1);
+      const crashedAsLeader = wasLeader ? [...others, event.server] : others;
       return plot.won?.server === event.server && serverOf(before, event.server)?.role === "leader"
         ? { ...plot, crashedAsLeader, leaderCrashed: event.at }
         : { ...plot, crashedAsLeader };

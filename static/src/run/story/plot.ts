@@ -34,7 +34,7 @@ export type Line = Claim<LineKind> & {
   readonly event: Event;
   readonly isDeed?: boolean;
   /** The role that made an action interesting. */
-  readonly role?: Claim<"wasLeader" | "wasCandidate" | "follower"> | undefined;
+  readonly role?: Claim<"wasLeader" | "wasOldLeader" | "wasCandidate" | "follower"> | undefined;
 };
 
 export type Position = Pick<Entry, "index" | "term">;
