@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
@@ -29,7 +30,15 @@ func (r *run) doUnusual() {
 	if flights := c.InFlight(); len(flights) > 0 {
 		message = uint64(flights[r.pick(len(flights))].ID)
 	}
-	// An empty command waits for longer than an election takes.
+	onAll := func(verb string) []string {
+		var commands []string
+		for id := 1; id <= c.Count(); id++ {
+			commands = append(commands, on(verb, raft.NodeID(id)))
+		}
+		return commands
+	}
+	configure := func(id raft.NodeID) string { return fmt.Sprintf(`{"do":"configure","server":"%v","preVote":true}`, id) }
+	// Commands in a row share an instant. An empty command waits for longer than an election takes.
 	series := [][]string{
 		{r.partition(leader, 1), write(""), "", "", healAll},
 		{on("freeze", leader), write(""), "", on("thaw", leader)},
@@ -49,6 +58,12 @@ func (r *run) doUnusual() {
 		{fmt.Sprintf(`{"do":"duplicate","message":%d}`, message), on("beat", leader), `{"do":"spread"}`},
 		{on("to", other), write(""), `{"do":"wake","client":"C1"}`},
 		{`{"do":"cas","key":"y","expect":"none","value":"1"}`, ""},
+		slices.Concat(onAll("crash"), onAll("restart"), []string{""}),
+		slices.Concat(onAll("crash"), []string{""}, onAll("restart"), []string{""}),
+		slices.Concat([]string{on("crash", leader)}, onAll("timeout"), []string{"", on("restart", leader)}),
+		{on("freeze", leader), on("freeze", other), "", on("thaw", leader), on("thaw", other)},
+		{on("crash", other), on("restart", other), on("timeout", other), configure(leader), configure(other), ""},
+		{on("wipe", leader), on("wipe", other), "", on("restart", leader), on("restart", other)},
 	}
 	for _, command := range series[r.pick(len(series))] {
 		if command == "" {

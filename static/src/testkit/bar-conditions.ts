@@ -8,6 +8,7 @@ import {
   lookOf,
   type Moment,
   type RunFacts,
+  requestText,
   type ServerFacts,
   type Stretch,
   serverIn,
@@ -106,9 +107,23 @@ export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label
     if (one.op !== "read") return facts.applied(one)?.at;
     return one.outcome === "ok" ? one.returned : undefined;
   };
+  const nameOf = (one: WriteFacts): string => {
+    if (one.op !== "read") return requestText(one);
+    return `read ${one.outcome === "ok" ? one.result || "∅" : one.key}`;
+  };
+  const isStale = (read: WriteFacts): boolean => {
+    const acknowledged = (facts.now.writes ?? []).filter(
+      ({ op, key, outcome, returned = Infinity }) =>
+        op !== "read" && key === read.key && outcome === "ok" && returned <= read.invoked,
+    );
+    const [newest] = acknowledged.sort((a, b) => (b.index ?? 0) - (a.index ?? 0));
+    const isOlder = (newest?.index ?? 0) > (read.index ?? 0);
+    return read.op === "read" && isOlder && newest?.value !== (read.result ?? "");
+  };
   const label = (ending: string, holds: (one: WriteFacts) => boolean, when: (one: WriteFacts) => boolean): Label => ({
-    pattern: new RegExp(String.raw`^(\w+(?:=\S+?|\?))${ending}$`),
-    holds: (text) => facts.requests(text).some((one) => !one.workload && when(one) && holds(one)),
+    pattern: new RegExp(String.raw`^(\w+=\S+?|read \S+?)${ending}$`),
+    holds: (text) =>
+      (facts.now.writes ?? []).some((one) => nameOf(one) === text && !one.workload && when(one) && holds(one)),
   });
   const tookEffectHere = (one: WriteFacts): boolean => effectOf(one) === at;
   const wasOverwrittenHere = ({ id }: WriteFacts): boolean => facts.after(at).writes?.[id - 1]?.WasOverwritten === true;
@@ -120,9 +135,10 @@ export function requestLabels(facts: RunFacts, at: Micros): Record<string, Label
     asked: label(" …", (one) => !hasEnded(facts, one), isHere("invoked")),
     done: label(
       " ✓",
-      (one) => effectOf(one) !== undefined && !isMismatch(one) && losses(one).length === 0,
+      (one) => effectOf(one) !== undefined && !isMismatch(one) && !isStale(one) && losses(one).length === 0,
       tookEffectHere,
     ),
+    stale: label(String.raw` \(stale\)`, isStale, tookEffectHere),
     noEffect: label(" didn't match", isMismatch, tookEffectHere),
     neverCommitted: label(" overwritten", ({ Fate }) => Fate === "overwritten", wasOverwrittenHere),
     lost: label(

@@ -19,6 +19,7 @@ export function frameOf(summary: Summary, width: number, lanes = 2): Frame {
 const signs = {
   pending: /^ …,?$/,
   done: /^ ✓,?$/,
+  stale: /^ (✕|\(stale\)),?$/,
   noEffect: /^ (≠|didn't match),?$/,
   unknown: /^( \?|: result unknown),?$/,
   overwritten: /^ (✕|overwritten),?$/,
@@ -51,7 +52,8 @@ export function checkLayout(
   for (const name of names) {
     const [request, ...others] = name.requests ?? [];
     if (request === undefined) continue;
-    const { text, outcome } = request;
+    const { outcome, reads } = request;
+    const text = reads === undefined ? request.text : `read ${outcome?.value === "" ? "∅" : (outcome?.value ?? reads)}`;
     const hasOwnSign =
       name.text.startsWith(text) && signs[outcome?.kind ?? "pending"].test(name.text.slice(text.length));
     report("a sign belongs to the name next to it", hasOwnSign && others.length === 0, name.text);

@@ -238,7 +238,24 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
   const isAborted = (peer: string): boolean =>
     facts.events("transfer", { peer, reason: "aborted" }).some((one) => one.at >= at);
   const fault = (verb: RegExp) => (server: string) => did(verb, { server });
+  /** A group's name lists or counts exactly the servers that got all of these actions at this instant. */
+  const group = (words: string, ...verbs: readonly RegExp[]): Label => ({
+    pattern: new RegExp(`^${words.replace("*", String.raw`(S\d(?:, S\d)*|\d servers)`)}$`),
+    holds: (who) => {
+      const all = facts.now.servers
+        .map(({ Name }) => Name)
+        .filter((server) => verbs.every((verb) => did(verb, { server })));
+      return who === all.join(", ") || who === `${all.length} servers`;
+    },
+  });
   return {
+    allCrashed: group("* crashed", /^crash$/),
+    allRestarted: group("* restarted", /^restart$/),
+    allBounced: group("* (?:crashed and )?restarted", /^(crash|wipe)$/, /^restart$/),
+    allFroze: group("* froze", /^freeze$/),
+    allResumed: group("* resumed", /^thaw$/),
+    allWiped: group("* lost their disks", /^wipe$/),
+    allConfigured: group("settings of * changed", /^configure$/),
     committed: { pattern: new RegExp(`^${requests} committed$`), holds: (list) => each(list, commits) },
     overwritten: { pattern: new RegExp(`^${requests} overwritten$`), holds: (list) => each(list, overwrites) },
     writes: { pattern: new RegExp(`^${requests}$`), holds: (list) => each(list, commits) || each(list, overwrites) },
@@ -250,7 +267,7 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
     restored: { pattern: /^link (S\d)–(S\d) restored$/, holds: (from, to) => did(/^heal$/, { from, to }) },
     linkChanged: { pattern: /^link (S\d) → (S\d) changed$/, holds: (from, to) => did(/^network$/, { from, to }) },
     ownSettings: { pattern: /^(S\d)'s settings changed$/, holds: fault(/^configure$/) },
-    timedOut: { pattern: /^(S\d) timed out$/, holds: fault(/^timeout$/) },
+    timedOut: group("* timed out", /^timeout$/),
     restarts: { pattern: /^(S\d) restarts$/, holds: fault(/^(restart|force)$/) },
     resumes: { pattern: /^(S\d) resumes$/, holds: fault(/^thaw$/) },
     wiped: { pattern: /^(S\d) loses its disk$/, holds: fault(/^wipe$/) },

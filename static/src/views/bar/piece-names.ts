@@ -2,21 +2,30 @@
 
 import type { Micros, ServerName } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import type { Mark } from "../spacetime/chart";
+import { groupWordings } from "../spacetime/groups";
 import { markWordings } from "../spacetime/wordings";
 import type { Outcome } from "../spacetime/writes";
 import { hasFaults, type Phase } from "./phase";
 import type { Request } from "./request";
+import type { Note } from "./summary";
 
 type RequestLook = "asked" | "done" | "overwritten";
 
-/** The classes of track.css. Unlike a `note`, a `setting` or an `alarm` keeps its mark without a name. */
+/** The classes of track.css. Unlike a `note`, a `setting` or an `alarm` always keeps its mark without a name. */
 type Look =
   | ("leads" | "rivals" | "stranded" | "old" | "gap" | "outage" | "skipped")
   | ("broken" | "note" | "setting" | "alarm")
   | (RequestLook | `wait to-${RequestLook}` | "unread");
 
-export type Named = { readonly look: Look; readonly names: readonly string[] };
+export type Named = {
+  readonly look: Look;
+  readonly names: readonly string[];
+  /** The parts of a fault's names that are good news, such as "S4 back". */
+  readonly repairs?: readonly string[];
+};
+
+/** Between the parts of a fault's name. */
+export const separator = " · ";
 
 /** A time without a working leader is an outage if it lasts this long. */
 const shortestOutage: Micros = 1_000_000;
@@ -63,10 +72,12 @@ export function oldLeaderName(phase: Phase | undefined, { t }: Translator): Name
 export function faultName(phase: Phase | undefined, before: Phase | undefined, words: Translator): Named | undefined {
   const faults = faultsIn(phase, words);
   if (phase === undefined || faults.length === 0) return undefined;
-  const lists = [faults, changesOf(phase, before, words)].filter((list) => list.length > 0);
-  const inForms = (...forms: readonly (keyof Fault)[]): readonly string[] =>
-    lists.flatMap((list) => forms.map((form) => list.map((one) => one[form]).join(" · ")));
-  return { look: "broken", names: [...inForms("name", "short"), ...inForms("counted"), ...inForms("bare")] };
+  const changes = changesOf(phase, before, words);
+  const lists = [faults, changes].filter((list) => list.length > 0);
+  const inForms = (...forms: readonly Form[]): readonly string[] =>
+    lists.flatMap((list) => forms.map((form) => list.map((one) => one[form]).join(separator)));
+  const names = [...inForms("name", "short"), ...inForms("counted"), ...inForms("bare")];
+  return { look: "broken", names, repairs: changes.filter(({ isRepair }) => isRepair).map(({ name }) => name) };
 }
 
 /** Empty if nothing was broken before, or if other links are cut now, which "+" would misstate. */
@@ -93,11 +104,13 @@ function changesOf(phase: Phase, before: Phase | undefined, words: Translator): 
     ...(back.length > 0 ? [words.t("ui.track.back", { servers: listed(back) })] : []),
     ...(wasCut && !isCut ? [words.t("ui.track.healed")] : []),
   ];
-  return [...added, ...repairs.map((name) => ({ name, short: name, counted: name, bare: name }))];
+  return [...added, ...repairs.map((name) => ({ name, short: name, counted: name, bare: name, isRepair: true }))];
 }
 
 /** Every form says what is wrong. A lone "S2" would look like a leader, and "2 crashed" like S2. */
-type Fault = { readonly name: string; readonly short: string; readonly counted: string; readonly bare: string };
+type Form = "name" | "short" | "counted" | "bare";
+
+type Fault = Readonly<Record<Form, string>> & { readonly isRepair?: boolean };
 
 function faultsIn(phase: Phase | undefined, { t }: Translator): readonly Fault[] {
   if (phase === undefined) return [];
@@ -126,11 +139,17 @@ function faultsIn(phase: Phase | undefined, { t }: Translator): readonly Fault[]
   return [...faults, { name, short, counted: split, bare: split }];
 }
 
-export function noteName(mark: Mark, words: Translator): Named {
+const groupLooks: Readonly<Record<string, Look>> = { danger: "alarm", accent: "setting" };
+
+export function noteName({ mark, group }: Note, words: Translator): Named {
+  if (group) {
+    const { texts, color = "" } = groupWordings(group, words);
+    return { look: groupLooks[color] ?? "note", names: texts };
+  }
   const { kind, event, transfer } = mark;
   if (event.kind === "timerFired") return { look: "note", names: [words.t("ui.track.timeout", event)] };
   const { texts, color } = markWordings(mark, words);
-  if (transfer || event.kind === "restarted") return { look: "note", names: texts };
+  if (transfer) return { look: "note", names: texts };
   const isAlarm = kind === "violation" || kind === "wipe" || (event.kind === "ruleSet" && color === "danger");
   return { look: isAlarm ? "alarm" : "setting", names: texts };
 }
@@ -138,6 +157,7 @@ export function noteName(mark: Mark, words: Translator): Named {
 const endings: Readonly<Record<Outcome["kind"] | "pending", { readonly look: RequestLook; readonly sign: string }>> = {
   pending: { look: "asked", sign: "…" },
   done: { look: "done", sign: "✓" },
+  stale: { look: "overwritten", sign: "✕" },
   noEffect: { look: "asked", sign: "≠" },
   unknown: { look: "asked", sign: "?" },
   overwritten: { look: "overwritten", sign: "✕" },
@@ -149,18 +169,28 @@ export function requestLook({ outcome }: Request): RequestLook {
 }
 
 /** A name never loses its sign, or a reader would give it that of its neighbor. */
-export function requestName({ text, outcome }: Request, { t }: Translator): Named {
-  const kind = outcome?.kind ?? "pending";
+export function requestName(request: Request, words: Translator): Named {
+  const { t } = words;
+  const kind = request.outcome?.kind ?? "pending";
   const { look, sign } = endings[kind];
+  const text = requestText(request, words);
   const signed = `${text} ${sign}`;
+  if (kind === "stale") return { look, names: [t("ui.track.stale", { what: text }), signed] };
   if (kind === "pending" || kind === "done") return { look, names: [signed] };
   return { look, names: [t(`ui.spacetime.${kind}`, { what: text }), signed] };
 }
 
+/** A read has its key until it has its value. */
+function requestText({ text, reads, outcome }: Request, { t }: Translator): string {
+  if (outcome?.value !== undefined) return t("ui.track.read", { value: outcome.value || "∅" });
+  return reads === undefined ? text : t("ui.track.reading", { key: reads });
+}
+
 /** The line from a request's sending to its name. Only the tip names it. */
-export function waitName(request: Request, now: Micros, { t, ms }: Translator): Named {
-  const time = ms((request.outcome?.at ?? now) - request.at);
-  return { look: `wait to-${requestLook(request)}`, names: [t("ui.track.waited", { what: request.text, time })] };
+export function waitName(request: Request, now: Micros, words: Translator): Named {
+  const what = requestText({ ...request, outcome: undefined }, words);
+  const time = words.ms((request.outcome?.at ?? now) - request.at);
+  return { look: `wait to-${requestLook(request)}`, names: [words.t("ui.track.waited", { what, time })] };
 }
 
 function listed(names: readonly ServerName[]): string {

@@ -1,13 +1,14 @@
 // The three rows of the playback bar: faults, leaders and requests. Each piece takes its longest name that fits, or none.
 // In the upper two, a name starts at its instant, and never moves to find room. No DOM: a summary in, pieces out.
 
-import type { Mark } from "../spacetime/chart";
+import type { Micros } from "../../wire/protocol";
 import type { Writer } from "../spacetime/wordings";
+import { changesLeader } from "./causes";
 import type { Phase } from "./phase";
 import { type Frame, fit, lastOfEachPixel, type Piece, type Placed, point } from "./piece";
 import { faultName, leadershipName, type Named, noteName, oldLeaderName } from "./piece-names";
 import { requestRow } from "./request-row";
-import type { Stretch, Summary } from "./summary";
+import type { Note, Stretch, Summary } from "./summary";
 
 type Namer = (phase: Phase | undefined, before: Phase | undefined) => Named | undefined;
 
@@ -26,13 +27,12 @@ export function piecesOf(summary: Summary, frame: Frame, writer: Writer, isForNe
   const { words } = writer;
   const stretches = lastOfEachPixel(summary.stretches, ({ at }) => x(at));
   const bars = (name: Namer): Placed[] => barsOf(stretches, name, x);
-  const marks = isForNewcomer ? summary.notes.filter((mark) => !isAboutRules(mark)) : summary.notes;
-  const notes = marks.map((mark) => ({ mark, left: x(mark.start) }));
-  const ticks = onePerPixel(notes).map(({ mark, left }) => point(noteName(mark, words), left));
+  const notes = isForNewcomer ? summary.notes.filter((note) => !isAboutRules(note)) : summary.notes;
+  const ticks = thinned(notes, x).map((note) => ({ ...point(noteName(note, words), x(note.at)), at: note.at }));
   const faults = bars((phase, before) => faultName(phase, before, words));
   const strips = bars((phase) => oldLeaderName(phase, words));
   return [
-    ...faultRow(faults, ticks, frame, writer),
+    ...faultRow(faults, ticks, summary.stretches, frame, writer),
     ...leaderRow(summary.stretches, frame, writer),
     ...strips.filter(({ left, right = Infinity }) => right - left > shortestStrip).map((one) => ({ ...one, text: "" })),
     ...requestRow(summary, frame, writer),
@@ -44,18 +44,28 @@ export function tailOf(left: number, right: number, writer: Writer): Piece {
   return fit({ ...leadershipName(undefined, 0, writer.words), left, right }, right - left - margins.bar, writer);
 }
 
-/** A fault's bar keeps its own name. A tick is named only where it can't be taken for that name. */
-function faultRow(faults: readonly Placed[], ticks: readonly Placed[], { width }: Frame, writer: Writer): Piece[] {
+/**
+ * A fault's bar keeps its own name. A tick is named only where it can't be taken for that name. Without a name, a `note`
+ * stays only if it led to a change of leader.
+ */
+function faultRow(
+  faults: readonly Placed[],
+  ticks: readonly (Placed & { readonly at: Micros })[],
+  stretches: readonly Stretch[],
+  { width }: Frame,
+  writer: Writer,
+): Piece[] {
   const bars = faults.map((one) => fit(one, (one.right ?? width) - one.left - margins.bar, writer));
-  const named = ticks.map((tick, i) => {
+  const named = ticks.flatMap(({ at, ...tick }, i) => {
     const under = bars.find(({ left, right = Infinity }) => left <= tick.left && tick.left < right);
     const isInTheWay =
       under && (under.text === "" || tick.left < under.left + writer.widthOf(under.text) + margins.bar);
     const nextBar = bars.find(({ left }) => left > tick.left);
     const next = Math.min(ticks[i + 1]?.left ?? width, nextBar?.left ?? width);
-    return fit(tick, isInTheWay ? 0 : next - tick.left - margins.tick, writer);
+    const piece = fit(tick, isInTheWay ? 0 : next - tick.left - margins.tick, writer);
+    return piece.look !== "note" || piece.text !== "" || changesLeader(at, stretches) ? [piece] : [];
   });
-  return [...bars, ...named.filter(({ look, text }) => look !== "note" || text !== "")];
+  return [...bars, ...named];
 }
 
 /** An outage's length is taken before the row is thinned out, so that it never includes a leader too brief to draw. */
@@ -90,16 +100,14 @@ function barsOf(stretches: readonly Stretch[], name: Namer, x: Frame["x"]): Plac
   return bars;
 }
 
-function isAboutRules({ kind, event }: Mark): boolean {
+function isAboutRules({ mark: { kind, event } }: Note): boolean {
   return kind === "violation" || event.kind === "ruleSet";
 }
 
-/** A broken rule or a violation wins over the other notes of its pixel. */
-function onePerPixel<T extends { readonly left: number; readonly mark: Mark }>(notes: readonly T[]): T[] {
-  const byPixel = new Map<number, T>();
-  for (const note of notes) {
-    const pixel = Math.floor(note.left);
-    if (isAboutRules(note.mark) || !byPixel.has(pixel)) byPixel.set(pixel, note);
-  }
-  return [...byPixel.values()];
+/** A pixel has one note for each kind of action. Only the last can have a name, so the gravest goes there. */
+function thinned(notes: readonly Note[], x: Frame["x"]): Note[] {
+  const pixelOf = ({ at }: Note): number => Math.floor(x(at));
+  const gravity = (note: Note): number => (isAboutRules(note) ? 2 : Number(note.mark.kind === "wipe"));
+  const byKind = new Map(notes.map((note) => [`${pixelOf(note)} ${note.mark.event.kind}`, note]));
+  return [...byKind.values()].sort((a, b) => pixelOf(a) - pixelOf(b) || gravity(a) - gravity(b));
 }

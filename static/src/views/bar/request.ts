@@ -6,6 +6,8 @@ import type { Outcome } from "../spacetime/writes";
 export type Request = Point & {
   readonly id: number;
   readonly text: string;
+  /** The key, if it is a read. */
+  readonly reads?: string | undefined;
   /** Where a command without a client was appended. */
   readonly index?: number;
   outcome: Outcome | undefined;

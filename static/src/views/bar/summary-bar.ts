@@ -8,6 +8,7 @@ import type { Micros } from "../../wire/protocol";
 import type { Model } from "../model";
 import { same, View } from "../view";
 import type { Piece } from "./piece";
+import { separator } from "./piece-names";
 import { piecesOf, tailOf } from "./pieces";
 import type { Request } from "./request";
 import { spanOf } from "./ruler";
@@ -34,6 +35,15 @@ const tailRoom = 12;
 
 /** The tip names at most this many things. */
 const mostNamed = 4;
+
+/** A fault's bar is red, but not the part of its name that tells a repair. */
+function withRepairs(text: string, repairs: readonly string[] = []): unknown {
+  if (repairs.length === 0) return text;
+  const parts = text
+    .split(separator)
+    .map((part) => (repairs.includes(part) ? html`<span class="repair">${part}</span>` : part));
+  return parts.flatMap((part, i) => (i === 0 ? [part] : [separator, part]));
+}
 
 export class SummaryBar extends View {
   override readonly isRead = true;
@@ -112,10 +122,10 @@ export class SummaryBar extends View {
   }
 
   protected override view(): TemplateResult {
-    const piece = ({ look, left, right, text, lane }: Piece, i: number): TemplateResult => {
+    const piece = ({ look, left, right, text, lane, repairs }: Piece, i: number): TemplateResult => {
       const edges = `left: ${this.#percent(left)}; right: ${this.#percent(this.#width - (right ?? left))}`;
       return html`<span class="${look} ${right === undefined ? "open" : ""} ${text && "named"}" data-lane=${lane ?? nothing}
-        data-index=${i} .style=${edges}>${text && html`<b>${text}</b>`}</span>`;
+        data-index=${i} .style=${edges}>${text && html`<b>${withRepairs(text, repairs)}</b>`}</span>`;
     };
     return html`
       <div class="rows"><div class="run">${this.#pieces.map(piece)}<i class="veil"></i><i class="head"></i></div></div>

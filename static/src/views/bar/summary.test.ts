@@ -244,6 +244,74 @@ test("the playback bar", { skip: isShort }, async (t) => {
     );
   });
 
+  await t.test("tells crashes and restarts at one instant as a fault of the whole group", async () => {
+    const run = await new Run(ask).start();
+    const summary = new Summary();
+    // A paused page gets the commands one by one.
+    for (const verb of ["crash", "restart"]) {
+      for (const server of ["S1", "S2", "S3", "S4", "S5"]) {
+        await run.do({ do: verb, server }, 0);
+        summary.follow({ past: run.past, travel: {} });
+      }
+    }
+    await run.wait(1000);
+    summary.follow({ past: run.past, travel: {} });
+    for (const one of [summary, summarize(run.past)])
+      assert.deepEqual(names(one, "alarm", "note", "broken"), ["S1, S2, S3, S4, S5 crashed and restarted"]);
+  });
+
+  await t.test("doesn't make a group of timeouts that only share a pixel", async () => {
+    const run = await new Run(ask).start();
+    const [a, b] = run.followers;
+    await run.do({ do: "timeout", server: a }, 0.001);
+    await run.do({ do: "timeout", server: b });
+    const summary = summarize(run.past);
+    const frame = { ...frameOf(summary, 900), x: (at: Micros): number => at / 2000 };
+    const notes = piecesOf(summary, frame, writer).filter(({ look }) => look === "note");
+    assert.ok(notes.length > 0 && notes.every(({ names }) => /^S\d timed out$/.test(names[0] ?? "")));
+  });
+
+  await t.test("keeps a timeout without room for its name only if it changed the leader", async () => {
+    const run = await new Run(ask).start();
+    const [a = "", b = ""] = run.followers;
+    await run.do({ do: "partition", groups: [[a]] }, 1);
+    await run.do({ do: "timeout", server: a }, 3000);
+    await run.do({ do: "timeout", server: b });
+    const notes = pieces(summarize(run.past), 60).filter(({ look }) => look === "note");
+    assert.deepEqual(
+      notes.map(({ names, text }) => [names[0], text]),
+      [[`${b} timed out`, ""]],
+    );
+  });
+
+  await t.test("shows what a read returned, and doesn't check a stale one", async () => {
+    const run = await new Run(ask).start();
+    const [lagging = ""] = run.followers;
+    await run.do({ do: "read", key: "x" }, 200);
+    await run.do(write(1), 200);
+    await run.do({ do: "partition", groups: [[lagging]] }, 0);
+    await run.do({ ...write(2), to: run.leader }, 200);
+    await run.do({ do: "read", key: "x", level: "stale", to: lagging }, 200);
+    await run.do({ do: "read", key: "x", to: run.leader }, 200);
+    const summary = summarize(run.past);
+    assert.deepEqual(names(summary, "done"), ["read ∅ ✓", "x=1 ✓", "x=2 ✓", "read 2 ✓"]);
+    assert.deepEqual(names(summary, "overwritten"), ["read 1 (stale)"]);
+  });
+
+  await t.test("marks the repairs in a fault's name, which aren't red", async () => {
+    const run = await new Run(ask).start();
+    const [a, b] = run.followers;
+    for (const server of [a, b]) await run.do({ do: "crash", server }, 0);
+    await run.do({ do: "partition", groups: [[a]] });
+    await run.do({ do: "restart", server: b });
+    await run.do({ do: "healAll" });
+    const faults = pieces(summarize(run.past)).filter(({ look }) => look === "broken");
+    assert.deepEqual(
+      faults.map(({ repairs }) => repairs),
+      [[], [`${b} back`], ["healed"]],
+    );
+  });
+
   await t.test("draws two leaders of one term as leaders", async () => {
     const run = await new Run(ask).start();
     const [old, [a = "", b = ""]] = [run.leader, run.followers];

@@ -5,6 +5,7 @@ import type { Past, Recorded } from "../../run/past";
 import type { Spans } from "../../run/spans";
 import type { Branch, Micros, Travel } from "../../wire/protocol";
 import { type Call, type Chart, chartOf, type Mark, type MarkKind, type Point } from "../spacetime/chart";
+import { type Group, groupsOf, marksAt } from "../spacetime/groups";
 import { type Outcome, outcomeOf } from "../spacetime/writes";
 import { newCommands, outcomeAt } from "./commands";
 import { hasFaults, hasNews, hasSameFaults, isSamePhase, type Phase, phaseOf } from "./phase";
@@ -16,6 +17,9 @@ export type Stretch = Point & { readonly phase: Phase | undefined };
 
 /** Events that the page has skipped, although it knows who led. It lasts from its point `until` an instant. */
 export type Gap = Point & { until: Micros };
+
+/** The note of a group has one of its marks. */
+export type Note = Point & { readonly mark: Mark; readonly group: Group | undefined };
 
 type Step = Point & { readonly take: () => void };
 
@@ -33,7 +37,7 @@ export class Summary {
   /** The visitor's requests, without those of a workload. */
   requests: Request[] = [];
   /** The actions and violations that take no time. */
-  notes: Mark[] = [];
+  notes: Note[] = [];
   gaps: Gap[] = [];
   /** Changes whenever there is something else to draw. */
   version = 0;
@@ -145,7 +149,7 @@ export class Summary {
     for (const gap of this.gaps) gap.until = Math.min(gap.until, until);
     this.gaps = this.gaps.filter((gap) => isKept(gap) && gap.at < gap.until);
     this.stretches = this.stretches.filter(isKept);
-    this.notes = this.notes.filter(({ start, seq }) => isKept({ at: start, seq }));
+    this.notes = this.notes.filter(isKept);
     this.requests = this.requests.filter(isKept);
     for (const request of this.requests) {
       if (request.outcome && !isKept(request.outcome)) request.outcome = undefined;
@@ -156,7 +160,7 @@ export class Summary {
     this.#calls ??= this.#findCalls(chart);
     const steps: Step[] = [];
     for (const mark of this.#newIn(chart.marks)) {
-      steps.push({ at: mark.start, seq: mark.seq, take: () => this.#mark(mark, past) });
+      steps.push({ at: mark.start, seq: mark.seq, take: () => this.#mark(mark, chart, past) });
     }
     const hasCommands = this.#isBuild && chart.clients.length === 0;
     for (let seq = Math.max(this.#read.seq + 1, past.firstSeq); seq <= chart.seq; seq++) {
@@ -195,13 +199,21 @@ export class Summary {
     return found;
   }
 
-  #mark(mark: Mark, past: Past): void {
+  #mark(mark: Mark, chart: Chart, past: Past): void {
     const point = { at: mark.start, seq: mark.seq };
-    if (isNote(mark, past)) {
-      this.notes.push(mark);
-      this.#pin(point, "name");
-    }
+    if (canBeNote(mark)) this.#note(mark, chart);
     if (!routine.includes(mark.kind)) this.#enter(phaseOf(past.stateAt(mark.start)), point);
+  }
+
+  /** A group's note replaces those of its members, which a paused cluster gets one by one. */
+  #note(mark: Mark, chart: Chart): void {
+    const { start: at, seq } = mark;
+    const group = groupsOf(marksAt(chart.marks, at)).find(({ marks }) => marks.includes(mark));
+    // Any other restart is the end of a fault's bar.
+    if (mark.kind === "restart" && group?.fate !== "bounced") return;
+    if (group) this.notes = this.notes.filter((note) => !group.marks.some((one) => one.seq === note.seq));
+    this.notes.push({ at, seq, mark, group });
+    this.#pin({ at, seq }, "name");
   }
 
   /** A leader can lose its majority to a higher term before it hears of that term. */
@@ -259,8 +271,8 @@ export function summarize(past: Past): Summary {
   return summary;
 }
 
-function requestOf({ id, text, start, seq }: Call): Request {
-  return { id, text, at: start, seq, outcome: undefined };
+function requestOf({ id, op, key, text, start, seq }: Call): Request {
+  return { id, text, reads: op === "read" ? key : undefined, at: start, seq, outcome: undefined };
 }
 
 /** A chart that begins later than a request may know less about it. */
@@ -268,18 +280,15 @@ function isNews({ kind, seq }: Outcome, { outcome }: Request): boolean {
   return outcome === undefined || (seq > outcome.seq && kind !== outcome.kind && kind !== "unknown");
 }
 
-function isNote({ kind, event, start, members, transfer, changes = [] }: Mark, past: Past): boolean {
+function canBeNote({ kind, event, members, transfer, changes = [] }: Mark): boolean {
   if (members || transfer || changes.length > 0 || kind === "wipe" || kind === "violation") return true;
   switch (event.kind) {
     case "timerFired":
       return event.reason === "forced";
     case "network":
       return event.from !== undefined;
-    case "restarted":
-      // A server that was down for no time has no bar.
-      return past.stateAt(start - 1).servers.some(({ server, status }) => server === event.server && status === "up");
     default:
-      return ["ruleSet", "serverOptions", "disk", "drift"].includes(event.kind);
+      return ["restarted", "ruleSet", "serverOptions", "disk", "drift"].includes(event.kind);
   }
 }
 

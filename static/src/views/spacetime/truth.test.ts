@@ -22,13 +22,23 @@ import {
   markLabels,
   type Place,
 } from "../../testkit/chart-conditions";
-import { type Action, carries, cutsIn, lookOf, RunFacts, requestText, type Stretch } from "../../testkit/run-facts";
+import {
+  type Action,
+  carries,
+  cutsIn,
+  lookOf,
+  RunFacts,
+  requestText,
+  type Stretch,
+  serverIn,
+} from "../../testkit/run-facts";
 import { isShort } from "../../testkit/short";
 import type { Run } from "../../testkit/story-conditions";
 import { firstSeed, missedTarget, sweepSize } from "../../testkit/sweep";
 import type { ClusterAction } from "../../wire/action-table";
 import { en, enPaxos, inPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
+import type { Piece } from "../bar/piece";
 import { requestName } from "../bar/piece-names";
 import { piecesOf } from "../bar/pieces";
 import { Summary } from "../bar/summary";
@@ -187,6 +197,7 @@ function checkBar(facts: RunFacts, summary: Summary, report: Report): void {
   for (const { left: at, names } of ofRow(/^(note|setting|alarm)$/)) {
     checkLabel(names[0] ?? "", [markLabels(facts, { at })], report, `on the bar at ${at}`);
   }
+  checkGroups(facts, ofRow(/^(note|setting|alarm)$/), report);
   for (const request of summary.requests) {
     const { at } = request.outcome ?? request;
     const [name = ""] = requestName(request, writer.words).names;
@@ -196,6 +207,29 @@ function checkBar(facts: RunFacts, summary: Summary, report: Report): void {
     const shown = summary.requests.find(({ id }) => id === request.id);
     const holds = shown !== undefined && (shown.outcome !== undefined) === hasEnded(facts, request);
     report("the bar has each request and its end", holds, JSON.stringify({ shown, request }));
+  }
+}
+
+/** The actions that take no time: one note tells each kind of an instant, unless it is a timeout that changed nothing. */
+function checkGroups(facts: RunFacts, notes: readonly Piece[], report: Report): void {
+  for (const at of new Set(facts.actions().map((action) => action.at))) {
+    const hit = (verb: string): readonly string[] =>
+      facts.now.servers.map(({ Name }) => Name).filter((server) => facts.did(at, new RegExp(`^${verb}$`), { server }));
+    const told = (words: RegExp): readonly string[] =>
+      notes.flatMap(({ left, names: [name = ""] }) =>
+        left === at && words.test(name) ? String(name.match(/S\d/g)) : [],
+      );
+    const wasUp = (name: string): boolean => serverIn(facts.after(at - 1), name)?.Up === true;
+    const bounced = hit("restart").filter((name) => wasUp(name) && serverIn(facts.after(at), name)?.Up);
+    const once = (kind: string, servers: readonly string[], words: RegExp): void => {
+      if (servers.length > 0) report(`${kind} are one note`, told(words).join(" ") === String(servers), `at ${at}`);
+    };
+    once("restarts at the instant of the crashes", bounced, /restart/);
+    once("wiped disks", hit("wipe"), /disks?$/);
+    const soon = facts.during({ start: at, end: at + 500_000 });
+    const isAlone = facts.actions().every((one) => one.at <= at || one.at >= at + 500_000);
+    const hasNewLeader = soon.some(({ leader }) => leader && leader !== facts.after(at - 1).leader);
+    if (at > 0 && isAlone && hasNewLeader) once("timeouts that change the leader", hit("timeout"), /timed out/);
   }
 }
 
@@ -294,6 +328,9 @@ function expectedKinds(facts: RunFacts): readonly string[] {
     ...Object.keys(markConditions(facts, 0)).map((kind) => `mark ${kind}`),
     ...labels.map((kind) => `label ${kind}`),
     ...["follower", "learner", "preCandidate", "candidate", "leader", "frozen", "crashed"].map((look) => `bar ${look}`),
+    ...["restarts at the instant of the crashes", "wiped disks", "timeouts that change the leader"].map(
+      (kind) => `${kind} are one note`,
+    ),
     ...["an outage has its length", "a line leads from a sending to its own name"],
     ...["storm candidate", "storm preCandidate", "band", "call", "arrow", "table overwritten", "table retried"],
   ];

@@ -2,6 +2,7 @@
 
 import type { Span } from "../../run/spans";
 import type { Entry, Event, EventOf, Micros, Server, ServerName } from "../../wire/protocol";
+import type { ReadResult } from "./read-results";
 
 /** Call is a client's operation, from its invocation to its return. */
 export type Call = Span & {
@@ -12,6 +13,7 @@ export type Call = Span & {
   readonly client: string;
   readonly text: string;
   readonly op: string;
+  readonly key: string;
   readonly stale: boolean;
   readonly isWorkload: boolean;
   outcome: "pending" | "ok" | "unknown";
@@ -24,6 +26,7 @@ export type Call = Span & {
   isCommitted?: boolean;
   /** A compare-and-set that found another value. */
   isMismatch?: boolean;
+  read?: ReadResult;
 };
 
 export type Point = { readonly at: Micros; readonly seq: number };
@@ -32,13 +35,18 @@ export type Point = { readonly at: Micros; readonly seq: number };
 export type Copy = { readonly call: Call; readonly entry: Entry; readonly wasCommitted?: boolean };
 
 /** A compare-and-set that doesn't match has `noEffect`. Only a broken rule or a wiped disk gets a committed write `lost`. */
-export type Outcome = Point & { readonly kind: "done" | "noEffect" | "overwritten" | "lost" | "unknown" };
+export type Outcome = Point & {
+  readonly kind: "done" | "stale" | "noEffect" | "overwritten" | "lost" | "unknown";
+  /** What a read returned. */
+  readonly value?: string;
+};
 
 /** What has become of a call so far. An overwritten write is done once a retry or another copy takes effect. */
 export function outcomeOf(call: Call): Outcome | undefined {
   if (call.lost) return { ...call.lost, kind: "lost" };
   const returned = call.endSeq === undefined ? undefined : { at: call.end, seq: call.endSeq };
   const answered = call.outcome === "ok" ? returned : undefined;
+  if (answered && call.read) return { ...answered, kind: call.read.isStale ? "stale" : "done", value: call.read.value };
   const effect = call.op === "read" ? answered : (call.point ?? answered);
   if (effect) return { ...effect, kind: call.isMismatch ? "noEffect" : "done" };
   if (call.overwritten && !call.isCommitted) return { ...call.overwritten, kind: "overwritten" };
