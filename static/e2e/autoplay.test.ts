@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
+import { check } from "./support/check";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -27,9 +28,19 @@ test("a first visitor times out a server, writes and crashes it, without touchin
   await v.page.locator("pg-next [data-step=write]").click();
   await headline(v, "is committed");
   await v.choose("S3", "ui.menu.crash");
+  const restart = v.page.locator("pg-next [data-step=restart]");
+  const place = await restart.boundingBox();
   await headline(v, "survived the crash");
   await v.page.locator("pg-next .suggestion").waitFor();
   assert.deepEqual(await places(), before, "the four moves keep their places");
+  assert.deepEqual(await restart.boundingBox(), place, "so does Restart");
+
+  check("Why? has stayed, and shows the moment that offered it until the answer is closed");
+  await v.page.locator("pg-ask button").click();
+  await v.page.locator("html[data-looking] pg-why .point").waitFor();
+  await v.page.locator("pg-why header button").click();
+  await headline(v, "survived the crash");
+  await v.playing();
 });
 
 test("an action on the ring plays after a link, Undo, a rewind and a return, but waits after Pause", async ({

@@ -93,7 +93,7 @@ test("a long story on a branch leaves the card's point and every button in view"
   await v.button("ui.undo.write").click();
   await v.button("ui.undo.original").waitFor();
   await v.page.locator("[data-step=split]").click();
-  await v.page.locator(".moves .suggestion").waitFor();
+  await v.page.locator(".moves .main.suggestion").waitFor();
   await v.page.locator(".story li").nth(1).waitFor({ state: "attached" });
   for (const size of ["1366x650", "1280x551", "1280x720", "960x540", "844x340", "360x560"]) {
     const { width, height } = await resize(v.page, size);

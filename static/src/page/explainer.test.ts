@@ -3,7 +3,7 @@ import test from "node:test";
 import { setImmediate } from "node:timers/promises";
 
 import { acting } from "../commands/context-fixture";
-import { cardMoves } from "../commands/menus/next-steps";
+import { cardMoves } from "../commands/menus/card-moves";
 import { server, state } from "../run/fixtures";
 import { Past } from "../run/past";
 import type { State } from "../wire/protocol";
@@ -19,7 +19,7 @@ function moment(status: "up" | "crashed", more: Partial<State> = {}) {
   return { ...now, story: storyteller(now.words, true)(new Past(now.state, 0), 0, now.state) };
 }
 
-const remedies = ["S3", "S2"].map((name) => ({ do: "restart", server: name }));
+const remedies = ["S3", "S2"].map((name) => ({ do: "removeServer", server: name }));
 const answer = {
   question: "leader",
   code: "unable",
@@ -30,7 +30,7 @@ const answer = {
   summary: { lead: "", cause: "S1's disk is slow" },
   causes: [{ code: "slowDisk" }],
   claims: [
-    { kind: "cause", code: "down", text: "", obstacle: true, take: 1, remedies, deeds: ["Restart S3", "Restart S2"] },
+    { kind: "cause", code: "down", text: "", obstacle: true, take: 1, remedies, deeds: ["Remove S3", "Remove S2"] },
   ],
 };
 
@@ -46,17 +46,17 @@ function page(reply: object | undefined) {
     explainer.storyOf(now);
     await setImmediate();
     const story = explainer.storyOf(now);
-    const { steps, suggestion, best } = cardMoves(now, story);
-    return `${story?.lines.at(-1)?.text} | ${[...steps, suggestion].find((move) => move?.kind === best)?.label}`;
+    const { steps, restart, suggestions, best } = cardMoves(now, story);
+    return `${story?.lines.at(-1)?.text} | ${[...steps, restart, ...suggestions].find((move) => move?.kind === best)?.label}`;
   };
   return { asked, explainer, show };
 }
 
 test("a surprise is asked about once, and gets its repair, but no sentence about replays", async () => {
   const { asked, show } = page(answer);
-  assert.match(await show(moment("crashed")), /can work together\. \| Restart S3$/);
+  assert.match(await show(moment("crashed")), /can work together\. \| Remove S3$/);
   assert.doesNotMatch(await show(moment("up")), /Restart/);
-  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /Restart S3$/);
+  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /Remove S3$/);
   assert.equal(asked.length, 1);
   await show({ ...moment("crashed"), travel: { branch: 9 } });
   assert.equal(asked.length, 2, "another branch has its own causes");
@@ -70,7 +70,7 @@ test("without an answer, the card keeps its own ending and move", async () => {
 });
 
 test("what merely ends a cause wasn't tested, so the card keeps its own move", async () => {
-  const { show } = page({ ...answer, claims: [], causes: [{ code: "down", remedies, deeds: ["Restart S3"] }] });
+  const { show } = page({ ...answer, claims: [], causes: [{ code: "down", remedies, deeds: ["Remove S3"] }] });
   assert.match(await show(moment("crashed")), /\| Restart S2$/);
 });
 

@@ -39,7 +39,7 @@ test("a split vote times out every follower at one moment, so that each votes fo
   );
 });
 
-test("a power cut crashes and restarts a frozen server too", () => {
+test("a power cut crashes a frozen server too, and restarts none", () => {
   const servers = [
     server("S1", { status: "frozen" }),
     server("S2", { role: "leader" }),
@@ -53,6 +53,6 @@ test("a power cut crashes and restarts a frozen server too", () => {
   assert.ok(intent?.kind === "sequence");
   assert.deepEqual(
     intent.commands.map((command) => Object.values(command).join(" ")),
-    ["crash", "restart"].flatMap((verb) => ["S1", "S2", "S3", "S4"].map((name) => `${verb} ${name}`)),
+    ["S1", "S2", "S3", "S4"].map((name) => `crash ${name}`),
   );
 });

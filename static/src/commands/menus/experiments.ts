@@ -16,7 +16,7 @@ export function experiments(now: Context): readonly Action[] {
   const running = state.servers.filter(({ status }) => status === "up");
   const powered = state.servers.filter(({ status }) => status !== "crashed");
   const followers = running.filter(({ role }) => role !== "leader");
-  const each = (verb: "crash" | "restart" | "timeout" | "freeze", servers: readonly Server[]): readonly Command[] =>
+  const each = (verb: "crash" | "timeout" | "freeze", servers: readonly Server[]): readonly Command[] =>
     servers.map(({ server }) => ({ do: verb, server }));
 
   const experiment = (name: Name, script: (leader: Server) => readonly Command[]): Action => {
@@ -26,9 +26,7 @@ export function experiments(now: Context): readonly Action[] {
       const why = words.t("ui.try.tooFew");
       return { ...about, why, intent: { kind: "why", text: why } };
     }
-    const why = [first, ...rest.filter((command) => command.do !== "restart")]
-      .map((one) => whyNot(one, now))
-      .find(Boolean);
+    const why = [first, ...rest].map((one) => whyNot(one, now)).find(Boolean);
     return { ...about, why, intent: { kind: "sequence", commands: [first, ...rest], name: about.label } };
   };
 
@@ -47,7 +45,7 @@ export function experiments(now: Context): readonly Action[] {
       experiment("majority", () => [...each("crash", followers.slice(tooFew)), { ...request(state), pinned: true }]),
       experiment("isolate", () => [{ do: "partition", groups }, request(state)]),
       experiment("freeze", (leader) => each("freeze", [leader])),
-      experiment("power", () => [...each("crash", powered), ...each("restart", powered)]),
+      experiment("power", () => each("crash", powered)),
       {
         label: words.t("ui.rules"),
         what: words.t("ui.try.what.rule"),

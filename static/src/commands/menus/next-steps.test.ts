@@ -6,7 +6,8 @@ import type { Line, LineKind } from "../../run/story/plot";
 import type { Server, State } from "../../wire/protocol";
 import type { ToldStory } from "../../words/story";
 import { acting } from "../context-fixture";
-import { cardMoves, nextSteps, restartStep, suggested, thirdOnPhone } from "./next-steps";
+import { cardMoves, rowOnPhone } from "./card-moves";
+import { nextSteps, restartStep, suggested } from "./next-steps";
 
 const names = ["S1", "S2", "S3", "S4", "S5"];
 const timer = (deadline: number): Partial<Server> => ({ timers: { election: { set: 0, deadline } } });
@@ -49,7 +50,7 @@ test("an old leader's own view is suggested for one cluster, but not side by sid
   const servers = names.map((name) => server(name, { currentTerm: name === "S1" ? 1 : 2, role: name <= "S2" ? "leader" : "follower" }));
   const split = state({ founders: names, servers, cuts: cutsBetween(names, [["S1"], names.slice(1)]) });
   const story = { facts: { seen: [], lines: [], headline: { kind: "twoLeaders" } } } as unknown as ToldStory;
-  const suggestion = (isSideBySide: boolean): string | undefined => cardMoves(acting({ state: split, isSideBySide }), story).suggestion?.label;
+  const suggestion = (isSideBySide: boolean): string | undefined => cardMoves(acting({ state: split, isSideBySide }), story).suggestions.find(({ kind }) => kind === "viewpoint")?.label;
   assert.equal(suggestion(false), "See it as S1 does");
   assert.equal(suggestion(true), undefined);
 });
@@ -97,8 +98,8 @@ test("a stalled cluster suggests the restart that helps, whatever has been tried
   const servers = names.map((name) => server(name, { currentTerm: 2, status: ["S1", "S4"].includes(name) ? "crashed" : "up" }));
   const now = acting({ state: state({ founders: names, servers, cuts }) });
   assert.equal(suggested({ seen: ["write", "crash", "split", "restart"], lines: [] }, now.state), "restart");
-  assert.equal(cardMoves(now, undefined).suggestion?.label, "Restart S4");
-  assert.equal(thirdOnPhone(cardMoves(now, undefined))?.label, "Restart S4");
+  assert.equal(cardMoves(now, undefined).restart?.label, "Restart S4");
+  assert.equal(rowOnPhone(cardMoves(now, undefined))[2], "restart");
 });
 
 test("a split leaves the other side a majority, even if a server is down", () => {

@@ -3,22 +3,43 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { intentEvent } from "../../commands/intent";
-import { cardMoves, type Link, type Moves, type Step, thirdOnPhone } from "../../commands/menus/next-steps";
+import { cardMoves, type Moves, rowOnPhone, type Suggestion } from "../../commands/menus/card-moves";
+import { heldMoves, type Pointed, type Shown } from "../../commands/menus/held-moves";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import { button } from "../card";
 import type { Model } from "../model";
-import { View } from "../view";
+import { same, View } from "../view";
 
 export class NextSteps extends View {
   /** The page pauses at most once, and never after the visitor has acted. */
   #mayPause = true;
   #hadFocus = false;
+  #shown: Shown | undefined;
+  /** The last action when the buttons were drawn. */
+  #shownAfter: readonly unknown[] = [];
+  #hovered: Pointed;
 
   connectedCallback(): void {
     document.addEventListener(intentEvent, () => {
       this.#mayPause = false;
     });
+    this.parentElement?.addEventListener("pointerover", ({ target }) => this.#hover(kindOf(target) ?? "card"));
+    this.parentElement?.addEventListener("pointerleave", () => this.#hover(undefined));
+    // The focus has arrived by the next frame.
+    this.addEventListener("focusout", () => requestAnimationFrame(() => this.again()));
+  }
+
+  #hover(pointed: Pointed): void {
+    if (pointed === this.#hovered) return;
+    this.#hovered = pointed;
+    this.again();
+  }
+
+  /** The keyboard points with its focus. */
+  get #pointed(): Pointed {
+    const focused = kindOf(this.querySelector(":focus-visible"));
+    return this.#hovered === "card" ? (focused ?? "card") : (this.#hovered ?? focused);
   }
 
   /** The server starts a new cluster as soon as someone looks. The page pauses it again, so the visitor can read first. */
@@ -49,8 +70,14 @@ export class NextSteps extends View {
     this.#hadFocus = this.contains(document.activeElement);
     if (!model.control || model.tour === "on") return nothing;
     const { t } = model.words;
-    const moves = movesOf(model);
-    const buttons = [moves.suggestion, ...moves.steps].map((move) => move && this.#button(move, moves, model));
+    const action = lastAction(model);
+    const before = same(action, this.#shownAfter) ? this.#shown : undefined;
+    const shown = heldMoves(movesOf(model), before, this.#pointed, model);
+    this.#shown = shown;
+    this.#shownAfter = action;
+    // Each group has its own elements, so that a new suggestion can't take over another button's focus.
+    const groups = [shown.suggestions, shown.restart ? [shown.restart] : [], shown.steps];
+    const buttons = groups.map((moves) => moves.map((move) => this.#button(move, shown, model)));
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
       <div class="moves" role="group" aria-label=${t("ui.next")}>${buttons}</div>
@@ -60,25 +87,59 @@ export class NextSteps extends View {
   }
 
   protected override drawn(): void {
-    this.parentElement?.toggleAttribute("data-suggests", this.querySelector(".suggestion") !== null);
+    const { suggestions = [], restart, topOnPhone } = this.#shown ?? {};
+    this.parentElement?.toggleAttribute("data-suggests", suggestions.length > 0);
+    this.parentElement?.toggleAttribute("data-restarts", restart !== undefined);
+    this.parentElement?.toggleAttribute("data-tops", topOnPhone !== undefined);
     // A suggestion disappears once it has been taken.
-    if (this.#hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>(".press")?.focus();
+    if (this.#hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>("a, button")?.focus();
   }
 
-  #button(move: Step | Link, moves: Moves, { pending }: Model): TemplateResult {
+  #button(move: Suggestion, shown: Shown, { pending }: Model): TemplateResult {
     const { kind, label } = move;
-    const look = `press ${kind === moves.best ? "main" : ""} ${move === moves.suggestion ? "suggestion" : ""}`;
+    const look = `press ${kind === shown.best ? "main" : ""} ${shown.suggestions.includes(move) ? "suggestion" : ""}`;
+    const isInRow = rowOnPhone(shown).some((one) => one === kind);
+    const onPhone = kind === shown.topOnPhone ? "top" : isInRow ? "row" : "menu";
+    if (shown.gone.includes(kind)) {
+      return html`<span class="press suggestion gone" data-step=${kind} data-phone=${onPhone} aria-hidden="true">${label}</span>`;
+    }
     if ("path" in move) {
       // A new tab keeps the visitor's run.
       const [target, rel] = kind === "fail" ? ["_blank", "nofollow"] : [nothing, nothing];
-      return html`<a class=${look} data-step=${kind} href=${address(move.path)} target=${target} rel=${rel}>${label}</a>`;
+      return html`<a class=${look} data-step=${kind} data-phone=${onPhone} href=${address(move.path)} target=${target} rel=${rel}>${label}</a>`;
     }
     const { why, intent } = move;
-    const isSpare = ![...moves.steps.slice(0, 2), thirdOnPhone(moves)].includes(move);
     const isSent = intent.kind === "command" && pending.some((command) => command.do === intent.command.do);
-    return html`<button class=${look} type="button" data-step=${kind} ?data-spare=${isSpare} ?data-sent=${isSent} title=${why ?? nothing}
-      aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.carryOut(move)}>${label}</button>`;
+    const press = (): void => {
+      this.carryOut(move);
+      this.#shown = undefined;
+      this.again();
+    };
+    return html`<button class=${look} type="button" data-step=${kind} data-phone=${onPhone} ?data-sent=${isSent} title=${why ?? nothing}
+      aria-disabled=${why === undefined ? nothing : "true"} @click=${press}>${label}</button>`;
   }
+}
+
+function kindOf(target: EventTarget | null): Pointed {
+  const element = target instanceof Element ? target.closest<HTMLElement>("pg-next [data-step]") : null;
+  return element?.dataset["step"] as Pointed;
+}
+
+/** Values that only an action changes. A page without a story has only those of the state. */
+function lastAction({ story, state, travel, viewpoint, words }: Model): readonly unknown[] {
+  const statuses = state.servers.map(({ status }) => status).join();
+  const request = state.operations.filter(({ workload }) => !workload).at(-1)?.id;
+  const deed = story?.facts.lines.filter(({ isDeed }) => isDeed).at(-1);
+  return [
+    story?.facts.acted,
+    String(deed?.servers),
+    statuses,
+    String(state.cuts),
+    request,
+    travel.branch,
+    viewpoint,
+    words,
+  ];
 }
 
 /** The suggestions end with the course, except for a visitor who has just declined it at the end of the tour. */
@@ -88,7 +149,8 @@ function movesOf(model: Model): Moves {
   const hasFinishedTour = tourBranch !== undefined && tour === undefined;
   const isFinale = moves.best === "course" && isOwnPlayground(model) && story?.facts.lines[0]?.kind === "heal";
   if (!isFinale || hasFinishedTour) return moves;
-  return { ...moves, suggestion: { kind: "course", label: words.t("ui.next.course.continue"), path: "/lessons#new" } };
+  const course = { kind: "course", label: words.t("ui.next.course.continue"), path: "/lessons#new" } as const;
+  return { ...moves, suggestions: [course] };
 }
 
 /** isOwnPlayground is false for an embed, a class, a trace and a lesson. */

@@ -2,9 +2,9 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import type { Intent, Dialog as Name } from "../../commands/intent";
+import { cardMoves } from "../../commands/menus/card-moves";
 import { experiments } from "../../commands/menus/experiments";
 import { type Action, offered } from "../../commands/menus/menus";
-import { cardMoves } from "../../commands/menus/next-steps";
 import { isOffered } from "../../commands/obstacles";
 import type { Command, ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
@@ -38,8 +38,8 @@ export class ExperimentsDialog extends Dialog {
       ],
       model,
     );
-    const { steps, suggestion } = cardMoves(model, model.story, model.viewpoint);
-    const moves = suggestion && "intent" in suggestion ? [...steps, suggestion] : steps;
+    const { steps, restart, suggestions } = cardMoves(model, model.story, model.viewpoint);
+    const moves = [...steps, restart, ...suggestions].filter((move) => move !== undefined && "intent" in move);
     return html`
       <div class="spare">
         ${moves.map(({ kind, label, why, intent }) => html`<button class="press" type="button" data-step=${kind} title=${why ?? nothing} aria-disabled=${why === undefined ? nothing : "true"} @click=${() => why === undefined && this.#take(intent)}>${label}</button>`)}
