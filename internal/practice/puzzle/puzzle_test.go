@@ -68,6 +68,27 @@ func TestSeedsKeepTheirExercises(t *testing.T) {
 	golden.Compare(t, "testdata/hashes.txt", got)
 }
 
+func TestTheHardestExercisesOnSafeEntriesMentionFurtherElections(t *testing.T) {
+	seen := 0
+	for _, kind := range puzzle.Kinds() {
+		for level := 1; level <= practice.Levels && strings.HasPrefix(kind.Name, "safe-entries"); level++ {
+			for _, e := range sample(t, kind, level) {
+				q := e.Turns[0].Question
+				needsMention := level == 3 && q.Title == english.T("exercise.safe.title")
+				if strings.Contains(q.Prompt, "further elections") != needsMention {
+					t.Fatalf("%v: %s", e.ID, q.Prompt)
+				}
+				if needsMention {
+					seen++
+				}
+			}
+		}
+	}
+	if seen == 0 {
+		t.Error("no exercise was checked")
+	}
+}
+
 // onMajority returns the length of the longest prefix of a log that more than half of the logs have.
 func onMajority(logs [][]int, log []int) int {
 	for n := len(log); ; n-- {

@@ -80,7 +80,11 @@ func generateSafeEntries(ctx context.Context, id practice.ID, aim practice.Aim, 
 	if err != nil {
 		return nil, err
 	}
-	return []practice.Turn{safeEntriesTurn(p, aim, w)}, nil
+	turn := safeEntriesTurn(p, aim, w)
+	if id.Level == practice.Levels { // on all of them, or the sentence would give away the ones that need it
+		turn.Question.Prompt = w.text("safe.prompt.further", "prompt", turn.Question.Prompt)
+	}
+	return []practice.Turn{turn}, nil
 }
 
 func safeEntriesTurn(p *past, aim practice.Aim, w words) practice.Turn {
