@@ -257,14 +257,6 @@ func TestADecisionOnTheResultsPageLastsAndCanBeChanged(t *testing.T) {
 	h.wantText(h.sendMatches(form), http.StatusUnprocessableEntity, "ui.assignment.match.outdated")
 }
 
-func TestTheResultsPageOffersTheRowOfAMistypedID(t *testing.T) {
-	h := newHomework(t, Options{}, "lesson", "find-the-bug")
-	h.redirect(h.uploadRoster("ID,Name\n1001,Ann Lee\n"))
-	h.joinAndEarn("Ann Lee", "1010", 1)
-	h.decide("?", "1001")
-	h.wantCells("Ann Lee:20")
-}
-
 func TestWorkCanGoToAStudentWithWhomItHasNothingInCommon(t *testing.T) {
 	h := newHomework(t, Options{}, "lesson", "find-the-bug")
 	h.redirect(h.uploadRoster("学号,姓名\n20260105,陈欣怡\n20260106,杨芳\n"))

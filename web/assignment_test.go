@@ -251,7 +251,10 @@ func TestDeletedAssignmentCanBeRestoredUntilItIsErased(t *testing.T) {
 	}
 	h.wantText(h.get(h.redirect(h.submit(h.results+"/delete", "confirmed", "on"))), http.StatusOK, "ui.assignment.trash.restore")
 	h.wantText(h.get(h.results), http.StatusNotFound, "ui.assignment.trash.restore")
-	h.wantText(h.get(own), http.StatusNotFound, "error.noAssignment.title")
+	h.wantText(h.get(own), http.StatusNotFound, "ui.assignment.forget.do")
+	for _, page := range []string{h.link, h.link + "/A000-0000-0000-0000"} {
+		h.wantText(h.get(page), http.StatusNotFound, "error.noAssignment.title")
+	}
 	h.wantStatus(h.get(h.redirect(h.submit(h.results+"/restore"))), http.StatusOK)
 	h.wantStatus(h.get(own), http.StatusOK)
 

@@ -50,9 +50,9 @@ async function fitsWidth(screen: Screen): Promise<void> {
   assert.ok(scrollWidth <= clientWidth && clientWidth <= phone.viewport.width, `${screen.url()}: ${scrollWidth} px`);
 }
 
-async function join(screen: Screen, name: string, identifier: string): Promise<void> {
+async function join(screen: Screen, name: string, identifier: string, kind = "either"): Promise<void> {
   await field(screen, "name").fill(name);
-  await field(screen, "identifier.either").fill(identifier);
+  await field(screen, `identifier.${kind}`).fill(identifier);
   await follow(screen, button(screen, "join.do"));
 }
 
@@ -141,6 +141,7 @@ test("a teacher corrects a roster's columns by keyboard on a narrow screen, and 
   await owner.selectOption("?");
   await teacher.getByRole("status").getByText("1 grade will stop counting").waitFor();
   await button(teacher, "preview.confirm").press("Enter");
+  await teacher.locator("#matches summary").first().click(); // an entry without work is folded
   await teacher.locator("#matches").getByText(words("ui.assignment.match.name")).waitFor();
   await fitsWidth(teacher);
   await owner.selectOption("260002");
@@ -163,7 +164,7 @@ framed("a teacher assigns lessons, a student does one in a course page, and the 
   student.watch.expect(/request to another host: (http|ws):\/\/class\.test/);
   const frame = await (await student.page.locator("iframe").elementHandle())?.contentFrame();
   assert.ok(frame);
-  await join(frame, "Fang", "007");
+  await join(frame, "Fang", "007", "id");
   const code = await frame.locator("#personal-code").innerText();
   assert.equal(await frame.locator("#grade").innerText(), "0%");
   await fitsWidth(frame);
@@ -344,7 +345,9 @@ test("an assigned lesson counts however the student gets there, and earlier work
   await join(student, "Ann", "s1");
   const code = await student.locator("#personal-code").innerText();
   await follow(student, student.getByRole("link", { name: words("ui.nav.learn"), exact: true }));
-  await student.getByRole("link", { name: "Week 1 · Ann" }).waitFor();
+  const homework = await student.getByRole("link", { name: "Week 1 · Ann" }).boundingBox();
+  const path = await student.locator(".path").boundingBox();
+  assert.ok(homework && path && homework.y < path.y, "homework comes first");
   await fitsWidth(student);
   await student.goto(`${site}/lessons/one-vote`, { waitUntil: "commit" });
   await student.getByText("Counts toward “Week 1” for Ann.", { exact: true }).waitFor();
@@ -378,4 +381,8 @@ test("an assigned lesson counts however the student gets there, and earlier work
   assert.equal(await student.locator("#grade").innerText(), "100%");
   const { page: teacher } = await stage.visit(results, phone);
   await teacher.getByText(words("ui.assignment.status.adopted")).waitFor();
+
+  await student.goto((await assign(stage, ["one-vote"])).link);
+  await join(student, "Bob", "s2");
+  await student.getByText(words("ui.assignment.adopt.foundOwned", { name: "Ann", title: "Week 1" })).waitFor();
 });

@@ -41,6 +41,19 @@ func (s *Store) InTrash(ctx context.Context, key Key) (a *Assignment, until time
 	return &stored.Assignment, stored.Trashed.Add(TrashRetention), nil
 }
 
+// ByIDEvenInTrash is ByID, but it also returns an assignment that is in the trash. Such an assignment can't be graded.
+func (s *Store) ByIDEvenInTrash(ctx context.Context, id string) (a *Assignment, isTrashed bool, err error) {
+	stored, err := readWith(ctx, s.records, id, s.parseCached)
+	if err != nil {
+		return nil, false, err
+	}
+	a, err = s.open(ctx, stored)
+	if errors.Is(err, ErrTrashed) {
+		return &stored.Assignment, true, nil
+	}
+	return a, false, err
+}
+
 // Delete erases an assignment, its roster, and all its students with their work.
 func (s *Store) Delete(ctx context.Context, id string) error {
 	// Once the assignment is marked, the teacher's link is dead, so they couldn't try again.

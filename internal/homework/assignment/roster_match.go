@@ -24,6 +24,10 @@ type Match struct {
 
 	hadRow  bool               // on the old roster
 	offered []gradebook.Person // see Placement
+	likely  int                // see Placement
+	nobody  bool               // see Placement
+	// lostName is the name that the row had, if the new roster lacks it and the student started under another.
+	lostName string
 }
 
 // A Clue is what some rows have in common with a student's work, although it isn't enough to match them.
@@ -43,11 +47,13 @@ const (
 // IsUndecided reports whether the work counts for no row, but some rows get an empty cell because it may be theirs.
 func (m *Match) IsUndecided() bool { return m.Row == NoRow && len(m.Open) > 0 }
 
-// NeedsChoice reports whether the work is undecided, or was started with an unknown identifier under a name that the roster has.
-func (m *Match) NeedsChoice() bool {
-	isProbablyMistyped := m.Row == NoRow && !m.hasHistory() && len(m.Options) > 0
-	return m.IsUndecided() || isProbablyMistyped
-}
+// NeedsChoice is IsUndecided.
+//
+// Deprecated: It remains because the API of package ui mentions it.
+func (m *Match) NeedsChoice() bool { return m.IsUndecided() }
+
+// HasLostRow reports whether the work counted for a row, or may have been its, and the roster no longer has any such row.
+func (m *Match) HasLostRow() bool { return m.Row == NoRow && len(m.Open) == 0 && m.hasHistory() }
 
 // IsDecided reports whether a teacher has made a choice about the work.
 func (m *Match) IsDecided() bool { return len(m.offered) > 0 }
@@ -69,11 +75,13 @@ type search struct {
 	own    []int // the old rows that are or may be the student's
 	named  []int // the new rows with the owner's name, or with the one that the student entered
 	direct int   // the new row with the identifier that the student entered
+	// isUnmatched is set if neither an upload nor a teacher has found a row for the work, or left one open.
+	isUnmatched bool
 }
 
 // match follows a student's work to its new row, or finds the rows that may own it.
 func (c *comparison) match(student Student) Match {
-	s := search{comparison: c, Match: Match{Student: student, Row: NoRow, Guess: NoRow}, direct: c.new.find(student.Identifier)}
+	s := search{comparison: c, Match: Match{Student: student, Row: NoRow, Guess: NoRow, likely: NoRow}, direct: c.new.find(student.Identifier)}
 	placement, isPlaced := c.old.placement(student)
 	if isPlaced {
 		s.offered = placement.Offered
@@ -89,10 +97,15 @@ func (c *comparison) match(student Student) Match {
 		s.Last = cmp.Or(placement.Last, student.entered())
 		s.Last.Name = placement.Name
 	default: // as if the student had joined after the upload
+		s.isUnmatched = true
+		s.own = c.old.possibleOwners(student)
 		s.Row = s.direct
 	}
 	s.findOptions()
 	if s.Row != NoRow {
+		if c.new.people[s.Row].Name == "" && c.old.hasOtherName(student) {
+			s.lostName = c.old.listedName(student)
+		}
 		return s.Match
 	}
 	if s.hadRow { // the teacher's decision was for the row that is gone
@@ -103,18 +116,38 @@ func (c *comparison) match(student Student) Match {
 		return s.Match
 	}
 	s.Clue = s.clue()
-	isNewlyOpen := s.hadRow || !isPlaced
-	if isNewlyOpen && len(s.named) == 1 && s.mayGuess(s.named[0]) {
-		s.Guess = s.named[0]
+	s.nobody = isPlaced && placement.Nobody && len(s.Open) == 0
+	s.likely = s.likelyRow()
+	// A preview preselects only what its upload has opened, so that the same file changes no grade.
+	isNewlyOpen := (s.hadRow || s.isUnmatched) && s.likely != NoRow && !s.stays(s.likely)
+	if isNewlyOpen {
+		s.Guess = s.likely
 	}
 	return s.Match
 }
 
+// likelyRow returns the open row to which a unique name links the work, or NoRow. For a row that was open before, the earlier
+// answer stands, because the reason for it may have left the roster.
+func (s *search) likelyRow() int {
+	if len(s.named) > 1 {
+		return NoRow
+	}
+	for _, j := range s.Open {
+		i, isKnown := s.was[j]
+		wasOpen := !s.hadRow && isKnown && slices.Contains(s.own, i)
+		if wasOpen && i == s.old.likelyOwner(s.Student) {
+			return j
+		}
+		if !wasOpen && slices.Contains(s.named, j) && s.mayGuess(j) {
+			return j
+		}
+	}
+	return NoRow
+}
+
 func (s *search) findOptions() {
 	for _, name := range slices.Compact([]string{s.owner().Name, s.Student.Name}) {
-		if rows := s.new.named(name); len(rows) <= maxNamesakeOptions {
-			s.named = appendRows(s.named, rows...)
-		}
+		s.named = appendRows(s.named, s.new.namesakes(name)...)
 	}
 	rows := slices.Concat([]int{s.Row}, s.named, s.new.findAll(s.owner().Identifiers()), []int{s.direct})
 	for _, i := range s.own {
@@ -192,13 +225,14 @@ func (s *search) isCorrection(j int) bool {
 	return hadOtherName && gradebook.SameName(s.Student.Name, s.new.people[j].Name) && s.isSame(s.Student.entered(), j)
 }
 
-// mayBelongTo reports whether a new row should wait for the teacher's decision about the work. A classmate's row doesn't.
+// mayBelongTo reports whether a new row should wait for the teacher's decision about the work. A classmate's row doesn't, unless the
+// work has never been anybody's.
 func (s *search) mayBelongTo(j int) bool {
 	i, isKnown := s.was[j]
 	o := s.overlap(s.owner(), s.new.people[j])
 	isNamed := slices.Contains(s.named, j)
 	switch {
-	case isKnown && slices.Contains(s.own, i):
+	case isKnown && slices.Contains(s.own, i), s.isUnmatched && isNamed:
 		return true
 	case s.stays(j):
 		return false
@@ -212,7 +246,7 @@ func (s *search) mayBelongTo(j int) bool {
 // identifier differs from the last row's, unless the list was renumbered.
 func (s *search) mayGuess(j int) bool {
 	row := s.new.people[j]
-	if !slices.Contains(s.Open, j) || len(s.old.named(row.Name)) > 1 {
+	if len(s.old.named(row.Name)) > 1 {
 		return false
 	}
 	o := s.overlap(s.Last, row)

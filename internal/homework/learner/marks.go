@@ -85,6 +85,19 @@ func (r *Record) Answers(lesson, step string) (all []Answer, closed bool) {
 // SawSolution reports whether the learner asked for a task's solution before solving the task.
 func (r *Record) SawSolution(lesson, step string) bool { return r.step(lesson, step).SawSolution }
 
+// HasWork reports whether the learner has made an attempt, reached a goal or seen a solution. Opening a lesson or making a
+// prediction isn't work.
+func (r *Record) HasWork() bool {
+	for _, l := range r.Lessons {
+		for _, step := range l.Steps {
+			if len(step.Goals)+len(step.Answers) > 0 || step.SawSolution {
+				return true
+			}
+		}
+	}
+	return len(r.Exercises) > 0
+}
+
 // SetGraded says that a learner is graded on correctness.
 func (s *Store) SetGraded(ctx context.Context, id ID) error {
 	_, err := s.update(ctx, id, nil, func(v *stored) error {

@@ -8,12 +8,14 @@ import {
   dismissLink,
   enrollmentFor,
   forgetLink,
+  openEnrollments,
   refreshEnrollments,
   rememberLink,
   restoredFor,
   slotOf,
 } from "./enrollments";
 import { openLesson } from "./opening";
+import { moveResumePoint } from "./resume-point";
 import { localProgress, type Reply } from "./saved";
 import { isSignedOut, leaveIfSignedOut, signOut } from "./sign-out";
 
@@ -101,6 +103,39 @@ test("a dismissed link that works again is offered, but counts only once its pag
 
   open("week", "LOST");
   assert.deepEqual([enrollmentFor("election")?.code, restoredFor("election")], ["LOST", undefined]);
+});
+
+test("the trash decides whether a lesson opens with the student's code, and a failed request isn't the trash", async (t) => {
+  const records: Records = { BO: untouched };
+  browser(t, records);
+  const learnerWith = async (record: Records[string]): Promise<unknown> => {
+    records["ANN"] = record;
+    await refreshEnrollments();
+    return new Promise((resolve) =>
+      openLesson({ name: "election", tasks: "vote:won" }, "", (_, fields) => resolve(fields?.["learner"])),
+    );
+  };
+  const assignment = { title: "week", lessons: ["election"] };
+  const ungraded = { assignment: { ...assignment, trash: "ungraded" } } as const;
+  const saved = { assignment: { ...assignment, trash: "saved" } } as const;
+  open("week", "ANN");
+  assert.equal(await learnerWith(ungraded), "");
+  assert.deepEqual([enrollmentFor("election")?.trash, openEnrollments()], ["ungraded", []]);
+  for (const [learner, expected] of Object.entries({ ANN: "/lessons/election", OWN: "/s/left" })) {
+    moveResumePoint({ name: "election", steps: [] }, { path: "/s/left", step: "vote", isAtEnd: false }, true);
+    backUpStep("/s/left", { lesson: "election", step: "vote", reached: "", learner });
+    const url = await new Promise((resolve) => openLesson({ name: "election", tasks: "vote:won" }, "", resolve));
+    assert.equal(url, expected, "only an ungraded session is resumed");
+  }
+  assert.equal(await learnerWith("down"), "ANN");
+  assert.equal(await learnerWith(saved), "ANN");
+  assert.equal(await learnerWith(ungraded), "");
+  assert.equal(await learnerWith({ assignment }), "ANN", "after a restore");
+
+  open("makeup", "BO");
+  open("week", "ANN");
+  assert.equal(await learnerWith(saved), "BO", "an open assignment comes first");
+  assert.equal(await learnerWith(ungraded), "BO");
 });
 
 test("a lesson returns to a task only for the same student, and only if that step comes next", async (t) => {

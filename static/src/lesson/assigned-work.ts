@@ -1,6 +1,6 @@
 // What a student has done in their assignments, and which codes take that work to another device.
 
-import { type Enrollment, enrollmentFor, latestReply, liveEnrollments } from "./enrollments";
+import { type Enrollment, enrollmentFor, latestReply, liveEnrollments, openEnrollments } from "./enrollments";
 import type { Progress } from "./progress";
 import type { Shortfall } from "./saved";
 
@@ -27,7 +27,7 @@ export function assignedWorkOn(lesson: string): readonly AssignedWork[] {
 
 /** The assignment that a lesson counts for, if several have the lesson. */
 export function receiverOfShared(lesson: string): Enrollment | undefined {
-  const all = liveEnrollments().filter(({ lessons }) => lessons.includes(lesson));
+  const all = openEnrollments().filter(({ lessons }) => lessons.includes(lesson));
   return all.length > 1 ? enrollmentFor(lesson) : undefined;
 }
 

@@ -1,20 +1,20 @@
 // Connects the course's pages with the assignments that this browser's student has joined.
 
 import { type AssignmentCode, assignmentCodes } from "../lesson/assigned-work";
-import { enrollmentFor, liveEnrollments, refreshEnrollments } from "../lesson/enrollments";
+import { enrollmentFor, liveEnrollments, openEnrollments, refreshEnrollments } from "../lesson/enrollments";
 import { address } from "../wire/address";
 
-/** Makes the forms that start a lesson start it in its assignment. */
+/** Makes the forms that start a lesson start it in its assignment. The server knows whether that is in the trash. */
 export function startInAssignment(lesson: string): void {
   const enrollment = enrollmentFor(lesson);
   const code = enrollment === undefined || enrollment.revoked ? "" : enrollment.code;
   for (const field of document.querySelectorAll<HTMLInputElement>("input[name=learner]")) field.value = code;
 }
 
-/** Lists the student's assignments on the course map. */
+/** Lists the student's open assignments on the course map. */
 export function listAssignments(): void {
   const section = document.querySelector<HTMLElement>(".assigned");
-  const links = liveEnrollments().map(({ group, code, title, name }) => {
+  const links = openEnrollments().map(({ group, code, title, name }) => {
     const href = address(`/a/${group}/${code}`);
     return Object.assign(document.createElement("a"), { href, className: "chip", textContent: `${title} · ${name}` });
   });

@@ -117,8 +117,11 @@ func (h *Handlers) load(next Handler, find func(*http.Request) (*assignment.Assi
 		if err == nil {
 			err = next(w, r, a)
 		}
-		if errors.Is(err, assignment.ErrTrashed) && keyOf(r) != "" {
+		switch isTrashed := errors.Is(err, assignment.ErrTrashed); {
+		case isTrashed && keyOf(r) != "":
 			err = h.renderTrashed(w, r, http.StatusNotFound)
+		case isTrashed && httpx.PathParam(r, "code") != "":
+			err = h.renderTrashedWork(w, r)
 		}
 		return asProblem(err)
 	}
@@ -170,21 +173,28 @@ func (h *Handlers) lessonsOf(a *assignment.Assignment) (lessons []*lesson.Lesson
 	return lessons
 }
 
-var invalidIdentifier = map[assignment.IdentifyBy]string{
-	assignment.ByEither: "ui.assignment.invalid.either",
-	assignment.ByID:     "ui.assignment.invalid.id",
-	assignment.ByEmail:  "ui.assignment.invalid.email",
+// invalidText returns the key of the error about an identifier that can't be accepted.
+func invalidText(by assignment.IdentifyBy, asked assignment.Asked) string {
+	switch {
+	case by == assignment.ByID:
+		return "ui.assignment.invalid.id"
+	case !asked.Email:
+		return "ui.assignment.invalid.characters"
+	case !asked.ID && !asked.Username:
+		return "ui.assignment.invalid.email"
+	}
+	return "ui.assignment.invalid.either"
 }
 
 // readStudent returns the name and the identifier in a parsed form.
-func readStudent(r *http.Request, p *i18n.Printer, by assignment.IdentifyBy) (name, identifier string, invalid ui.FormError) {
+func readStudent(r *http.Request, p *i18n.Printer, by assignment.IdentifyBy, asked assignment.Asked) (name, identifier string, invalid ui.FormError) {
 	name = gradebook.CleanName(r.PostForm.Get("name"))
 	identifier, ok := gradebook.CleanIdentifier(r.PostForm.Get("identifier"))
 	switch {
 	case name == "":
 		invalid = ui.FormError{Field: "name", Text: p.T("ui.assignment.invalid.name")}
 	case !ok || !by.Accepts(identifier):
-		invalid = ui.FormError{Field: "identifier", Text: p.T(invalidIdentifier[by])}
+		invalid = ui.FormError{Field: "identifier", Text: p.T(invalidText(by, asked))}
 	}
 	return name, identifier, invalid
 }

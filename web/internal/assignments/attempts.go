@@ -51,7 +51,7 @@ func (h *Handlers) Attempts(w http.ResponseWriter, r *http.Request, a *assignmen
 	if err != nil {
 		return err
 	}
-	p := pupil{assignment.Entry{Student: *a.Student(studentOf(r)), Work: work}, a}
+	p := pupil{Entry: assignment.Entry{Student: *a.Student(studentOf(r)), Work: work}, a: a}
 	d, err := h.attemptsData(r, p, true)
 	if err != nil {
 		return err
@@ -70,7 +70,7 @@ func (h *Handlers) OwnAttempts(w http.ResponseWriter, r *http.Request, a *assign
 	if err != nil {
 		return h.rejectCode(w, r, a, typed, err)
 	}
-	d, err := h.attemptsData(r, pupil{assignment.Entry{Student: *student, Work: work}, a}, !a.Grading.NoSolutions)
+	d, err := h.attemptsData(r, pupil{Entry: assignment.Entry{Student: *student, Work: work}, a: a}, !a.Grading.NoSolutions)
 	if err != nil {
 		return err
 	}

@@ -59,7 +59,7 @@ func (h *Handlers) Rename(w http.ResponseWriter, r *http.Request, a *assignment.
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
-	name, identifier, invalid := readStudent(r, httpx.Printer(r), assignment.ByEither)
+	name, identifier, invalid := readStudent(r, httpx.Printer(r), assignment.ByEither, assignment.ByEither.Asked())
 	if invalid.Field != "" {
 		d, err := h.entryData(r, a)
 		if err != nil {

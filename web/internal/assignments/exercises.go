@@ -26,7 +26,8 @@ const (
 // A pupil is a student in an assignment that is graded on correctness. The entry has no scores.
 type pupil struct {
 	assignment.Entry
-	a *assignment.Assignment
+	a         *assignment.Assignment
+	isTrashed bool // then only the lessons that the student had already opened are still graded
 }
 
 var errNotGraded = fmt.Errorf("%w: the code doesn't belong to an assignment that is graded on correctness", httpx.ErrBadRequest)
@@ -42,7 +43,8 @@ func (h *Handlers) pupil(ctx context.Context, typed string) (p pupil, err error)
 	if !p.Work.Graded {
 		return p, errNotGraded
 	}
-	if p.a, err = h.store.ByID(ctx, p.Work.Group); err != nil {
+	p.a, p.isTrashed, err = h.store.ByIDEvenInTrash(ctx, p.Work.Group)
+	if err != nil {
 		return p, asProblem(err)
 	}
 	student := p.a.Student(p.Work.ID)
@@ -93,7 +95,7 @@ func (h *Handlers) ExercisesPage(w http.ResponseWriter, r *http.Request, a *assi
 		return h.rejectCode(w, r, a, typed, err)
 	}
 	page := h.studentPage(r, a)
-	own, p := page.Path("/"+string(code)), pupil{assignment.Entry{Student: *student, Work: work}, a}
+	own, p := page.Path("/"+string(code)), pupil{Entry: assignment.Entry{Student: *student, Work: work}, a: a}
 	if len(a.Exercises) == 0 {
 		return h.site.Redirect(w, r, own)
 	}
@@ -128,6 +130,9 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 	p, err := h.pupil(r.Context(), in.Code)
 	if err != nil {
 		return err
+	}
+	if p.isTrashed {
+		return asProblem(assignment.ErrTrashed)
 	}
 	_, of, err := p.Item(p.a, in.Slot)
 	if err != nil || of.Slot == nil || !of.Slot.Available() {

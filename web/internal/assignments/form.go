@@ -80,7 +80,7 @@ func (h *Handlers) readSettings(r *http.Request, current *assignment.Assignment)
 		Title: usertext.Line(values.Get("title"), assignment.MaxTitle), IdentifyBy: assignment.IdentifyBy(values.Get("identify")),
 		Grading: formOf(current.Settings).Grading,
 	}
-	if _, known := invalidIdentifier[form.IdentifyBy]; !known {
+	if form.IdentifyBy != assignment.ByID && form.IdentifyBy != assignment.ByEmail {
 		form.IdentifyBy = assignment.ByEither
 	}
 	if form.Title == "" {

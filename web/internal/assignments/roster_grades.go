@@ -37,7 +37,7 @@ type gradeChanges struct {
 // choices to change.
 func compareGrades(p *i18n.Printer, a *assignment.Assignment, now *assignment.Results, change *assignment.RosterChange, form url.Values) (g gradeChanges) {
 	before := placesIn(now.Rows)
-	menus := newMenus(change)
+	menus := newMenus(change, true)
 	proposed := placesIn(now.RowsWith(a, change.List()))
 	for _, m := range menus {
 		if was, hasEntry := before[m.match.Student.Learner]; hasEntry {
@@ -74,7 +74,7 @@ func (g *gradeChanges) add(p *i18n.Printer, m *workMenu, was, will place) {
 	isRenamed := !will.row.Unlisted && !gradebook.SameSpelling(from, to)
 	group, reason := &g.moved, ""
 	switch {
-	case m.proposal.NeedsChoice():
+	case m.proposal.IsUndecided():
 		group = &g.open
 	case will.row.Unlisted && !was.row.Unlisted:
 		group, reason = &g.dropped, "ui.assignment.match.dropped"
@@ -112,6 +112,22 @@ func (g gradeChanges) layout() (shown, dropped, respelled []*workMenu) {
 		return shown, dropped, g.respelled
 	}
 	return append(shown, g.respelled...), dropped, nil
+}
+
+// settle records what a teacher has agreed to by confirming the preview, so that the results page doesn't ask again. Work that never
+// had a row is still asked about there, because its student may get 0.
+func (g gradeChanges) settle() {
+	for _, m := range g.dropped {
+		if m.match.HasLostRow() {
+			m.confirm()
+		}
+	}
+	shown, _, _ := g.layout()
+	for _, m := range shown {
+		if m.match.Row != assignment.NoRow && len(m.match.Options) == 1 {
+			m.confirm()
+		}
+	}
 }
 
 // outcome is the line by the preview's button.

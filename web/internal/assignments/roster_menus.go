@@ -37,14 +37,16 @@ type workMenu struct {
 	// field includes the preselected value, so that a choice lapses when that changes.
 	field string
 	grade string
-	notes []string
+	// isAsked is set on the results page for work that needs a check. Saving the form confirms what its menu shows.
+	isAsked bool
+	notes   []string
 }
 
-// newMenus returns a menu for each match, and preselects the guesses.
-func newMenus(change *assignment.RosterChange) (menus []*workMenu) {
+// newMenus returns a menu for each match. With takesGuesses, it chooses the guessed rows.
+func newMenus(change *assignment.RosterChange, takesGuesses bool) (menus []*workMenu) {
 	for i, proposal := range change.Matches {
 		m := &workMenu{change: change, match: &change.Matches[i], proposal: proposal}
-		if proposal.Guess != assignment.NoRow {
+		if takesGuesses && proposal.Guess != assignment.NoRow {
 			change.Choose(m.match, proposal.Guess)
 		}
 		m.field = fmt.Sprintf("work %s %s", proposal.Student.Learner, m.value())
@@ -54,10 +56,29 @@ func newMenus(change *assignment.RosterChange) (menus []*workMenu) {
 }
 
 func (m *workMenu) value() string {
-	if m.match.NeedsChoice() {
+	if m.match.IsUndecided() {
 		return notChosen
 	}
 	return m.valueOf(m.match.Row)
+}
+
+// selected returns the value that the menu shows. Where the teacher is asked, that is an answer only if nothing speaks against it.
+func (m *workMenu) selected() string {
+	hasOnlyItsRow := m.match.Row != assignment.NoRow && len(m.match.Options) == 1
+	switch {
+	case !m.isAsked, hasOnlyItsRow, m.match.HasLostRow():
+		return m.value()
+	case m.match.Guess != assignment.NoRow:
+		return m.valueOf(m.match.Guess)
+	}
+	return notChosen
+}
+
+// confirm records that the teacher agrees with where the work counts.
+func (m *workMenu) confirm() {
+	if !m.match.IsUndecided() {
+		m.change.Choose(m.match, m.match.Row)
+	}
 }
 
 // valueOf names a row in the form. Its position would depend on the chosen columns.
@@ -96,7 +117,7 @@ func (m *workMenu) describe(p *i18n.Printer, e *assignment.Entry, reason string)
 	if e.Doubt != assignment.Known {
 		m.grade = p.T("ui.assignment.grade.unknown")
 	}
-	if m.proposal.NeedsChoice() {
+	if m.proposal.IsUndecided() {
 		reason = clueTexts[m.proposal.Clue]
 	}
 	if reason != "" {
@@ -152,7 +173,7 @@ type matchForm struct {
 	action  string
 	version string // of the roster, because the menus name rows by identifiers that an upload can give to others
 	problem string
-	// waiting has the work that needs a choice, and unlisted the rest of what counts for nobody.
+	// waiting has the work that needs a check, and unlisted the rest of what counts for nobody.
 	waiting, unlisted, others []*workMenu
 }
 
@@ -166,11 +187,12 @@ func newMatchForm(d ui.ResultsData) matchForm {
 		form.problem = d.Error.Text
 	}
 	places := placesIn(d.Rows)
-	for _, m := range newMenus(change) {
+	for _, m := range newMenus(change, false) {
 		switch now, hasEntry := places[m.match.Student.Learner]; {
 		case !hasEntry:
-		case m.proposal.NeedsChoice():
-			m.describe(d.Printer, now.entry, "")
+		case now.entry.NeedsCheck:
+			m.isAsked = true
+			m.describe(d.Printer, now.entry, m.whyAsked())
 			form.waiting = append(form.waiting, m)
 		case !m.mayBeMoved(now):
 		case now.row.Unlisted:
@@ -182,6 +204,17 @@ func newMatchForm(d ui.ResultsData) matchForm {
 		}
 	}
 	return form
+}
+
+// whyAsked returns the key of the text that says why work needs a check, although it isn't undecided.
+func (m *workMenu) whyAsked() string {
+	switch {
+	case m.match.Row == assignment.NoRow:
+		return "ui.assignment.match.none"
+	case len(m.match.Options) > 1:
+		return "ui.assignment.match.apart"
+	}
+	return "ui.assignment.match.renamed"
 }
 
 var errRosterChanged = errors.New("the roster has changed")
@@ -196,7 +229,11 @@ func (h *Handlers) Decide(w http.ResponseWriter, r *http.Request, a *assignment.
 		if r.PostForm.Get("seen") != versionOf(change.People) {
 			return errRosterChanged
 		}
-		for _, m := range newMenus(change) {
+		for _, m := range newMenus(change, false) {
+			isConfirmed := slices.Contains(r.PostForm["asked"], m.field) && r.PostForm.Get(m.field) == m.value()
+			if isConfirmed {
+				m.confirm()
+			}
 			m.apply(r.PostForm)
 		}
 		return nil
@@ -207,5 +244,5 @@ func (h *Handlers) Decide(w http.ResponseWriter, r *http.Request, a *assignment.
 	if err != nil {
 		return err
 	}
-	return h.redirect(w, r, resultsPath(r)+"#students")
+	return h.redirect(w, r, resultsPath(r)+"#grades")
 }

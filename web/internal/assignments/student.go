@@ -24,7 +24,27 @@ func (h *Handlers) studentPage(r *http.Request, a *assignment.Assignment) ui.Stu
 
 // JoinForm shows the page behind the link that all students get.
 func (h *Handlers) JoinForm(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
-	return h.site.Render(w, r, http.StatusOK, ui.JoinPage(ui.JoinData{StudentPage: h.studentPage(r, a)}))
+	d, err := h.joinData(r, a)
+	if err != nil {
+		return err
+	}
+	return h.site.Render(w, r, http.StatusOK, ui.JoinPage(d))
+}
+
+func (h *Handlers) joinData(r *http.Request, a *assignment.Assignment) (ui.JoinData, error) {
+	asked, err := h.store.Asked(r.Context(), a)
+	return ui.JoinData{StudentPage: h.studentPage(r, a), Asked: asked}, err
+}
+
+// unlistedText returns the key of the warning about an identifier that isn't on the roster.
+func unlistedText(asked assignment.Asked, identifier string) string {
+	switch {
+	case asked.Includes(identifier):
+		return "ui.assignment.join.unlisted"
+	case asked.Email:
+		return "ui.assignment.join.needsEmail"
+	}
+	return "ui.assignment.join.noEmails"
 }
 
 // Join adds a student and redirects to their personal link.
@@ -35,8 +55,13 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 	if a.Platform {
 		return h.refuseTyping(w, r, a)
 	}
-	d := ui.JoinData{StudentPage: h.studentPage(r, a), Name: r.PostForm.Get("name"), Identifier: r.PostForm.Get("identifier")}
-	name, identifier, invalid := readStudent(r, d.Printer, a.IdentifyBy)
+	d, err := h.joinData(r, a)
+	if err != nil {
+		return err
+	}
+	d.Name = r.PostForm.Get("name")
+	d.Identifier = r.PostForm.Get("identifier")
+	name, identifier, invalid := readStudent(r, d.Printer, a.IdentifyBy, d.Asked)
 	// A confirmation applies only to the identifier that the warning was about.
 	if invalid.Field == "" && r.PostForm.Get("confirmed") != d.Identifier {
 		switch err := h.store.CheckIdentifier(r.Context(), a, identifier); {
@@ -44,7 +69,7 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 		case errors.Is(err, assignment.ErrTaken):
 			invalid, d.Confirm = ui.FormError{Field: "identifier", Text: d.Printer.T("ui.assignment.join.taken")}, true
 		case errors.Is(err, assignment.ErrNotOnRoster):
-			invalid, d.Confirm = ui.FormError{Field: "identifier", Text: d.Printer.T("ui.assignment.join.unlisted")}, true
+			invalid, d.Confirm = ui.FormError{Field: "identifier", Text: d.Printer.T(unlistedText(d.Asked, identifier))}, true
 		case err != nil:
 			return err
 		}
@@ -121,7 +146,27 @@ func (h *Handlers) renderWork(w http.ResponseWriter, r *http.Request, a *assignm
 	d.Code = code
 	d.URL = h.site.BaseURL(r) + "/a/" + a.ID + "/" + string(code)
 	d.Entry = a.Grade(*student, work, d.Lessons)
+	d.Listing, err = h.store.Listing(r.Context(), a, *student)
+	if err != nil {
+		return err
+	}
 	return h.site.Render(w, r, statusOf(d.Error), ui.WorkPage(d))
+}
+
+// renderTrashedWork tells a student that their assignment is in the trash, and lets them sign out.
+func (h *Handlers) renderTrashedWork(w http.ResponseWriter, r *http.Request) error {
+	a, _, err := h.store.ByIDEvenInTrash(r.Context(), httpx.PathParam(r, "assignment"))
+	if err != nil {
+		return err
+	}
+	code, _, _, err := h.byCode(r, a, httpx.PathParam(r, "code"))
+	if errors.Is(err, learner.ErrBadCode) || errors.Is(err, assignment.ErrNoStudent) {
+		return assignment.ErrTrashed
+	}
+	if err != nil {
+		return err
+	}
+	return h.site.Render(w, r, http.StatusNotFound, ui.TrashedWorkPage(ui.WorkData{StudentPage: h.studentPage(r, a), Code: code}))
 }
 
 // Adopt brings in work that a student has saved under another code.
@@ -162,7 +207,11 @@ func (h *Handlers) rejectCode(w http.ResponseWriter, r *http.Request, a *assignm
 	if !errors.Is(err, learner.ErrBadCode) && !errors.Is(err, assignment.ErrNoStudent) {
 		return err
 	}
-	d := ui.JoinData{StudentPage: h.studentPage(r, a), Code: typed}
+	d, err := h.joinData(r, a)
+	if err != nil {
+		return err
+	}
+	d.Code = typed
 	d.Error = ui.FormError{Field: "code", Text: d.Printer.T("ui.assignment.invalid.code")}
 	if code, err := parseTyped(typed); err == nil && !code.Enrolled() && a.Adopts() {
 		d.Error.Text = d.Printer.T("ui.assignment.invalid.personal")

@@ -13,6 +13,31 @@ import (
 type assignmentReply struct {
 	Title   string   `json:"title"`
 	Lessons []string `json:"lessons"`
+	// Trash is set while the assignment is in the trash, and says what becomes of new work on its lessons.
+	Trash string `json:"trash,omitempty"`
+}
+
+// Values of assignmentReply.Trash.
+const (
+	trashSaved    = "saved"
+	trashUngraded = "ungraded"
+)
+
+// isUngraded reports whether a code's lessons open as ordinary ones, because its assignment is graded on correctness and is in the
+// trash. Those show their solutions, so work on them must not reach the code's record.
+func (h *Handlers) isUngraded(ctx context.Context, code learner.Code) (bool, error) {
+	if !code.Enrolled() {
+		return false, nil
+	}
+	record, err := h.Learners.ByCode(ctx, code)
+	if err != nil || !record.Graded {
+		return false, err
+	}
+	_, isTrashed, err := h.Assignments.ByIDEvenInTrash(ctx, record.Group)
+	if errors.Is(err, assignment.ErrUnknown) {
+		return false, nil
+	}
+	return isTrashed, err
 }
 
 // standingReply says where a student stands in an assigned lesson.
@@ -24,15 +49,20 @@ type standingReply struct {
 
 // addAssignment describes an enrolled learner's assignment in a reply, unless the assignment is gone.
 func (h *Handlers) addAssignment(ctx context.Context, out *reply, record *learner.Record) error {
-	a, err := h.Assignments.ByID(ctx, record.Group)
-	if errors.Is(err, assignment.ErrUnknown) || errors.Is(err, assignment.ErrTrashed) {
+	a, isTrashed, err := h.Assignments.ByIDEvenInTrash(ctx, record.Group)
+	if errors.Is(err, assignment.ErrUnknown) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	out.Assignment = &assignmentReply{a.Title, a.Lessons}
-	if student := a.Student(record.ID); student != nil {
+	out.Assignment = &assignmentReply{Title: a.Title, Lessons: a.Lessons}
+	switch student := a.Student(record.ID); {
+	case isTrashed && a.Grading.Correctness:
+		out.Assignment.Trash = trashUngraded
+	case isTrashed:
+		out.Assignment.Trash = trashSaved
+	case student != nil:
 		out.Standing = h.standingIn(a, *student, record)
 	}
 	return nil

@@ -46,6 +46,9 @@ func (h *Handlers) Personalize(r *http.Request, l *lesson.Lesson, typed string, 
 	if err != nil {
 		return err
 	}
+	if isUngraded, err := h.isUngraded(r.Context(), code); err != nil || isUngraded {
+		return err
+	}
 	variant, step, err := h.Learners.Begin(r.Context(), code, l, request.Step)
 	if err != nil || step == nil { // creating the session reports an unknown step
 		return err
