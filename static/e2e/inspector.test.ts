@@ -12,7 +12,7 @@ const marked = (v: Visit): Locator => v.page.locator("pg-inspector [data-changed
 
 test("what a server knows is there: configuration, timers, disk, and how a leader sends to each follower", async ({ still }) => {
   const v = await still({ viewport: { width: 1024, height: 768 } }, { panels: ["state"] });
-  const { server } = await v.elect();
+  const { server, term } = await v.elect();
   await v.select(server);
   assert.ok((await v.fact(words("ui.inspector.config"))).startsWith("S1 S2 S3 S4 S5"));
   assert.match(await v.fact(words("ui.inspector.heartbeatTimer")), /^50 ms · \d+ left$/);
@@ -43,11 +43,17 @@ test("what a server knows is there: configuration, timers, disk, and how a leade
   const sent = (await v.keyframe()).state.messages.find((message) => message.id === id);
   assert.ok(sent !== undefined);
   await panel.getByRole("heading", { name: `AppendEntries ${sent.from} → ${sent.to}` }).waitFor();
-  const always = ["id", "term", "prevLogIndex", "prevLogTerm", "leaderCommit", "entries", words("ui.message.sent")];
+  const always = ["id", "term", "prevLogIndex", "prevLogTerm", "leaderCommit", words("ui.message.sent")];
+  if (sent.entries?.length === 0) always.push("entries");
+  else await panel.getByRole("img", { name: words("ui.request.carries", { index: "1", text: words("ui.log.noop"), term: String(term) }) }).waitFor();
   assert.deepEqual((await names()).toSorted(), [...always, words("ui.message.arrives")].toSorted());
+  const status = panel.locator(".request-status");
+  await status.filter({ hasText: words("ui.request.flying") }).waitFor();
   await v.runTo("its arrival", ({ messages }) => messages.every((message) => message.id !== id));
   await panel.locator("dt", { hasText: words("ui.message.arrived") }).waitFor();
   assert.deepEqual((await names()).toSorted(), [...always, words("ui.message.arrived")].toSorted());
+  await status.filter({ hasText: words("ui.request.accepted") }).waitFor();
+  assert.ok(await panel.locator(".request-picture").evaluate((one) => one.scrollWidth <= one.clientWidth), "the request fits a narrow panel");
   await panel.getByRole("button", { name: words("ui.message.close") }).click();
   await panel.waitFor({ state: "detached" });
 });

@@ -269,6 +269,9 @@ test("a whole lesson by the keyboard, without a page load, ends with its summary
 test("a question is answered in the picture, by touch or keyboard, and can be skipped", async (stage) => {
   const { v, learner } = await open(stage, "same-logs", "far-back", phone);
   await learner.sees("pick");
+  await v.page.locator("pg-stored .request-room").waitFor();
+  const rowTop = (): Promise<number> => v.cell("S3", 4).evaluate((one) => Math.round(one.getBoundingClientRect().top));
+  const before = await rowTop();
   await v.cell("S3", 4).tap();
   await learner.card.getByText("Entries match only if their terms do").waitFor();
   assert.equal(await v.page.locator("pg-stored [data-conflict]").count(), 0, "no mark gives the answer away");
@@ -277,6 +280,9 @@ test("a question is answered in the picture, by touch or keyboard, and can be sk
   await learner.card.getByRole("heading", { name: words("ui.player.pick.other") }).waitFor();
   await v.cell("S1", 3).tap();
   await learner.card.locator(".picked").waitFor();
+  await v.page.locator('pg-stored .request-row [data-sign="?"]').waitFor();
+  assert.equal(await rowTop(), before, "the request appears without moving a row");
+  await noViolations(v.page, "with a request");
 
   await v.page.reload();
   await learner.sees("pick");

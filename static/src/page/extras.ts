@@ -28,10 +28,11 @@ export class Extras {
     else setTimeout(load);
   }
 
-  /** Fetches the panels at once if a model shows one of them, or one of their banners. */
-  follow({ panels, state: { manual, workload, broken, violations } }: Model): void {
+  /** Fetches the panels at once if a model shows one of them, one of their banners, or a lesson's requests. */
+  follow({ panels, scene, state: { manual, workload, broken, violations } }: Model): void {
     if (this.#loaded.has("panels.js")) return;
-    const isOpen = panels.length > 0 || document.querySelector("pg-table:not([hidden])") !== null;
+    const isOpen =
+      panels.length > 0 || scene?.requests !== undefined || document.querySelector("pg-table:not([hidden])") !== null;
     const needs = isOpen || manual === true || workload !== undefined || broken.length + violations.length > 0;
     if (needs && !this.#neededPanels) void this.#need("panels.js");
     this.#neededPanels = needs;

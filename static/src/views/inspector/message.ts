@@ -9,6 +9,7 @@ import type { Entry, Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
+import { inspectedRequest, type Picture, requestPicture } from "../request/in-inspect";
 import { bare } from "../shared/button";
 import { closeIcon } from "../shared/icons";
 import { View } from "../view";
@@ -25,22 +26,28 @@ export class MessageFacts extends View {
     super.draw(model);
   }
 
-  protected override inputs({ words, selectedMessage, shown }: Model): readonly unknown[] {
+  protected override inputs({ words, selectedMessage, shown, state, scene, viewpoint }: Model): readonly unknown[] {
     const ahead = this.#found !== undefined && "at" in this.#found.fate ? left(this.#found.fate.at, shown) : 0;
-    return [words, selectedMessage, this.#found, ahead];
+    const { message, fate } = this.#found ?? {};
+    // Until it arrives, a request is drawn above its receiver's current log.
+    const receiver = fate?.kind === "arrived" ? undefined : state.servers.find(({ server }) => server === message?.to);
+    return [words, selectedMessage, this.#found, ahead, receiver, scene, viewpoint, innerWidth];
   }
 
-  protected override view({ selectedMessage: id, words, shown }: Model): TemplateResult | typeof nothing {
+  protected override view(model: Model): TemplateResult | typeof nothing {
+    const { selectedMessage: id, words, shown } = model;
     if (id === undefined) return nothing;
     const { t } = words;
     const found = this.#found;
+    const request = found && inspectedRequest(found, model);
+    const picture = request && requestPicture(request, model, this.clientWidth);
     return html`
       <section class="message" aria-label=${t("ui.message")} data-testid="message">
         <div class="head">
           <h2>${found === undefined ? t("ui.message") : html`${found.message.type} <span class="way">${found.message.from} → ${found.message.to}</span>`}</h2>
           ${bare(closeIcon, t("ui.message.close"), () => this.raise({ kind: "selectMessage", message: undefined }))}
         </div>
-        ${found === undefined ? html`<p class="hint">${t("ui.message.unknown", { n: id })}</p>` : table(found, shown, words)}
+        ${found === undefined ? html`<p class="hint">${t("ui.message.unknown", { n: id })}</p>` : table(found, picture, shown, words)}
       </section>
     `;
   }
@@ -72,10 +79,12 @@ export class MessageFacts extends View {
   }
 }
 
-function table({ message, sent, fate }: Found, shown: Micros, words: Translator): TemplateResult {
+function table({ message, sent, fate }: Found, picture: Picture | undefined, shown: Micros, words: Translator): TemplateResult {
+  const listed = fields(message).filter(([name]) => !picture?.fields.includes(name));
   return html`
+    ${picture?.content}
     <dl class="facts">
-      ${fields(message).map(([name, value]) => row(name, name === "ballot" || name === "promised" ? words.t("ui.log.number", { term: value }) : told(value, words)))}
+      ${listed.map(([name, value]) => row(name, name === "ballot" || name === "promised" ? words.t("ui.log.number", { term: value }) : told(value, words)))}
       ${fate.kind === "unsent" ? nothing : row(words.t("ui.message.sent"), words.ms(sent))}
       ${row(...end(fate, shown, words))}
       ${row("id", message.id)}

@@ -14,6 +14,7 @@ import { widthOfAll } from "./columns";
 import { type Fit, lowestTarget, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
 import { enlarged, type Layout, layOut, roomsFor } from "./layout";
+import { requestRow } from "./request-room";
 import { sheetOf } from "./sheet";
 import { fill } from "./slot";
 import { hasTable, type Subject, subjectOf } from "./subject";
@@ -73,6 +74,7 @@ export class Stored extends TableView {
   protected override inputs(model: Model): readonly unknown[] {
     return [
       this.isMain,
+      requestRow.draw,
       model.tour,
       model.arrangement,
       document.documentElement.dataset["type"],
