@@ -75,8 +75,8 @@ var (
 	absoluteMetadata = regexp.MustCompile(`<(?:link|meta) [^>]*site\.invalid[^>]*>`)
 	// previewURL is the URL that a link preview stands for.
 	previewURL = regexp.MustCompile(`<meta property="og:url" [^>]*>`)
-	// sessionParts connect a page to its session: the scripts, and the image for browsers without them.
-	sessionParts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>|<meta name="stream"[^>]*>|<img src="[^"]*/stage\.svg[^>]*>`)
+	// sessionParts connect a page to its session: its script and stream, and the image for browsers without them.
+	sessionParts = regexp.MustCompile(`(?s)<script type="module"[^>]*>.*?</script>|<meta name="stream"[^>]*>|<img src="[^"]*/stage\.svg[^>]*>`)
 )
 
 // published returns the page with the absolute URLs that a link preview needs, if the site's URL is known.
@@ -104,7 +104,7 @@ func renderNotFound(ctx context.Context, loader string) ([]byte, error) {
 // standalone returns the page as a file that works under any path, and that runs the loader before any other script.
 func (p page) standalone(ctx context.Context, loader string, archives []string) ([]byte, error) {
 	html := absoluteMetadata.ReplaceAllString(p.html, "")
-	if p.path == "/" { // the front page is only a picture of a session until the engine has created the real one
+	if p.path == "/" { // the loader decides whether the front page plays the recorded tour or waits for the engine
 		html = sessionParts.ReplaceAllString(html, "")
 	}
 	var head strings.Builder

@@ -1,38 +1,8 @@
-// How long a distant student waits with an empty cache. A proxy delays all traffic, because the browser's own throttling
-// leaves out connection setup and WebSockets.
+// How long a distant student waits with an empty cache.
 
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { setTimeout } from "node:timers/promises";
 import type { Browser, Page } from "playwright-core";
 import { Learner } from "../support/learner";
-
-const [roundTripMs, bytesPerMs, packetBytes] = [300, 200, 2920];
-
-/** All connections share the bandwidth, and a new one costs a round trip. */
-async function slowProxy(target: string): Promise<{ url: string; close: () => void }> {
-  const busyUntil = { up: 0, down: 0 };
-  const carry = async (from: Socket, to: Socket, way: "up" | "down"): Promise<void> => {
-    if (way === "up") await setTimeout(roundTripMs);
-    for await (const data of from as AsyncIterable<Buffer>) {
-      for (let i = 0; i < data.length; i += packetBytes) {
-        const packet = data.subarray(i, i + packetBytes);
-        busyUntil[way] = Math.max(busyUntil[way], performance.now()) + packet.length / bytesPerMs;
-        await setTimeout(busyUntil[way] - performance.now());
-        void setTimeout(roundTripMs / 2).then(() => to.write(packet));
-      }
-    }
-    await setTimeout(roundTripMs / 2);
-    to.end();
-  };
-  const server = createServer({ noDelay: true }, (near) => {
-    const far = connect({ port: Number(new URL(target).port), host: "127.0.0.1", noDelay: true });
-    for (const end of [near, far]) end.on("error", () => undefined);
-    carry(near, far, "up").catch(() => far.destroy());
-    carry(far, near, "down").catch(() => near.destroy());
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, close: () => server.close() };
-}
+import { slowProxy } from "./slow-line";
 
 /** Runs in the page, and notes when each selector first matches in a frame. */
 function noteMilestones(selectors: Record<string, string>): void {
@@ -52,7 +22,7 @@ const button = ":is(pg-tour, pg-player):defined .main";
 const usable = `[data-connection=open]:has(${button}):has(pg-menu:defined):has(#card-voice)`;
 
 export async function timeDistantVisits(browser: Browser, url: string): Promise<void> {
-  const proxy = await slowProxy(url);
+  const proxy = await slowProxy(url, { megabits: 1.6, roundTripMs: 300 });
   for (const path of ["/", "/lessons/election"]) {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     await page.addInitScript(noteMilestones, { ring: "pg-ring circle", button, usable });

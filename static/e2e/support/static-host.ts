@@ -4,6 +4,10 @@ import { readFile, stat } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
+
+const compress = promisify(gzip);
 
 const types: Readonly<Record<string, string>> = {
   ".html": "text/html",
@@ -18,30 +22,46 @@ export class StaticHost {
   /** What the host answers for a missing file. */
   notFoundPage = "";
   readonly #server: Server;
+  #engineReleased = Promise.resolve();
 
-  private constructor(root: string, directories: boolean) {
+  private constructor(root: string, directories: boolean, compresses: boolean) {
     this.#server = createServer((request, response) => {
       const { pathname, search } = new URL(request.url ?? "", "http://host");
       this.requests.push(pathname);
       const file = join(root, decodeURIComponent(pathname), directories && pathname.endsWith("/") ? "index.html" : "");
       const serve = async (): Promise<unknown> => {
         if (request.method !== "GET" && request.method !== "HEAD") return response.writeHead(405).end();
+        if (pathname.includes("/site/engine-")) await this.#engineReleased;
         const info = await stat(file);
         if (directories && info.isDirectory())
           return response.writeHead(301, { location: `${pathname}/${search}` }).end();
         const content = await readFile(file);
         const type = types[extname(file)] ?? "application/octet-stream";
+        if (compresses) response.setHeader("cache-control", "max-age=600");
+        if (compresses && extname(file) in types)
+          return response
+            .writeHead(200, { "content-type": type, "content-encoding": "gzip" })
+            .end(await compress(content));
         return response.writeHead(200, { "content-type": type, "content-length": content.length }).end(content);
       };
       serve().catch(() => response.writeHead(404, { "content-type": "text/html" }).end(this.notFoundPage));
     });
   }
 
-  /** Without `directories`, the host serves only URLs that name a file. */
-  static async start(root: string, { directories = true } = {}): Promise<StaticHost> {
-    const host = new StaticHost(root, directories);
+  /** Without `directories`, the host serves only URLs that name a file. With `compresses`, it also lets browsers cache. */
+  static async start(root: string, { directories = true, compresses = false } = {}): Promise<StaticHost> {
+    const host = new StaticHost(root, directories, compresses);
     await new Promise<void>((resolve) => host.#server.listen(0, "127.0.0.1", resolve));
     return host;
+  }
+
+  /** Holds back the engine's download until the returned function is called. */
+  withholdEngine(): () => void {
+    let release = (): void => {};
+    this.#engineReleased = new Promise((resolve) => {
+      release = resolve;
+    });
+    return release;
   }
 
   get port(): number {

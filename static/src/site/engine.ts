@@ -4,7 +4,15 @@ import type { Cookies } from "./cookies";
 import type { Fields, FromWorker, Reply, Start, ToWorker } from "./protocol";
 import type { Failure, Status } from "./status";
 
+/** Answers the page in the engine's place: see relay.ts. */
+export type StandIn = {
+  /** Resolves to undefined once the request should go to the engine after all. */
+  answer(method: string, target: string): Promise<Reply | undefined>;
+  dial(): MessagePort;
+};
+
 export class Engine {
+  standIn: StandIn | undefined;
   readonly #setup: Start;
   readonly #cookies: Cookies;
   readonly #status: Status;
@@ -18,7 +26,13 @@ export class Engine {
   }
 
   /** Sends a request and follows its redirects. Like fetch, it rejects only if there is no response at all. */
-  async request(
+  async request(method: string, target: string, headers?: Fields, body?: Uint8Array): Promise<Reply> {
+    const answer = this.standIn && (await this.standIn.answer(method, target));
+    return answer ?? this.requestDirectly(method, target, headers, body);
+  }
+
+  /** Like request, but it bypasses the stand-in. */
+  async requestDirectly(
     method: string,
     target: string,
     headers: Fields = {},
@@ -43,6 +57,10 @@ export class Engine {
 
   /** Returns a port that carries a session's stream. */
   async dial(target: string): Promise<MessagePort> {
+    return this.standIn?.dial() ?? this.dialDirectly(target);
+  }
+
+  async dialDirectly(target: string): Promise<MessagePort> {
     const port = await this.#send({ kind: "dial", target });
     this.#status.loaded();
     return port;
@@ -106,7 +124,7 @@ function borrowedWorker(base: string, frame: Window = window): Promise<Worker> |
   return around ? (around.raftEngines?.[base]?.worker ?? borrowedWorker(base, around)) : undefined;
 }
 
-function findObstacle(): Failure | undefined {
+export function findObstacle(): Failure | undefined {
   if (location.protocol === "file:") return "file";
   if (origin === "null") return "sandboxed";
   return ["WebAssembly", "DecompressionStream", "Worker"].every((name) => name in window) ? undefined : "unsupported";

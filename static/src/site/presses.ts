@@ -8,6 +8,7 @@ export class Presses {
   readonly #status: Status;
   /** The label of the button to press once the page is live. */
   #kept: string | undefined;
+  #isLive = false;
 
   constructor(status: Status) {
     this.#status = status;
@@ -21,15 +22,17 @@ export class Presses {
   keep(): void {
     addEventListener("click", ({ target }) => {
       const button = target instanceof Element ? target.closest("button[type=button]:not(.theme)") : null;
-      if (button === null) return;
+      if (button === null || this.#isLive) return;
       this.#kept = labelOf(button);
       this.acknowledge(button);
     });
   }
 
-  /** Call it on the new document. A cluster that resumes an earlier run may not have the button. */
+  /** Call it on the document that is about to be live. A cluster that resumes an earlier run may not have the button. */
   replay(): void {
     const label = this.#kept;
+    this.#isLive = true;
+    this.#status.released();
     if (label === undefined) return;
     this.#kept = undefined;
     // The page's menu is closed again by now.

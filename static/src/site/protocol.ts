@@ -17,6 +17,8 @@ export type Config = {
   readonly archives: Readonly<Record<string, string>>;
   /** The files that answer requests in the engine's place, by target. */
   readonly answers: Readonly<Record<string, string>>;
+  /** The gzipped recording that the front page plays while the engine downloads. */
+  readonly tour: string;
 };
 
 /** `prefetch` names the archives that the page will need. */

@@ -11,6 +11,7 @@ export class Status {
   readonly #progress = document.createElement("progress");
   #pressed: HTMLElement | undefined;
   #share = 0;
+  #isLoaded = false;
 
   constructor(texts: DOMStringMap) {
     this.#texts = texts;
@@ -18,19 +19,29 @@ export class Status {
 
   loading(): void {
     this.#progress.setAttribute("aria-label", this.#texts["loading"] ?? "");
-    this.#show("status", this.#texts[this.#pressed ? "pressed" : "loading"] ?? "", this.#progress);
+    this.#show("status", this.#loadingText, this.#progress);
     this.#share = 0;
     this.progress(0);
   }
 
   /** Says that the latest press will take effect. css/site.css has the look. */
-  pressed(control: HTMLElement): void {
-    this.#pressed?.removeAttribute("data-waits-for-engine");
-    this.#pressed = control;
-    control.dataset["waitsForEngine"] = "";
-    this.#bar.dataset["pressed"] = "";
-    if (this.#bar.contains(this.#progress)) this.#bar.firstChild?.replaceWith(span(this.#texts["pressed"]));
-    this.progress(0);
+  pressed(control: HTMLElement | undefined): void {
+    this.#mark(true, control);
+  }
+
+  /** No press is waiting any more. */
+  released(): void {
+    if (this.#bar.hasAttribute("data-pressed")) this.#mark(false, undefined);
+  }
+
+  /** While the recorded tour plays, the bar is only a line, except when the visitor or the picture has to wait for the engine. */
+  waits(isWaiting: boolean): void {
+    this.#bar.toggleAttribute("data-awaited", isWaiting);
+    // A dialog would cover the bar.
+    const dialog = isWaiting ? document.querySelector("dialog[open]:not(.card *)") : null;
+    const parent = dialog ?? document.documentElement;
+    if (this.#isLoaded && !isWaiting) this.loaded();
+    else if (this.#bar.parentNode !== parent) parent.append(this.#bar);
   }
 
   progress(share: number): void {
@@ -56,7 +67,21 @@ export class Status {
 
   /** Call it when the engine has replied, because its first page can take as long as its start. A failure stays. */
   loaded(): void {
-    if (this.#bar.contains(this.#progress)) this.#bar.remove();
+    this.#isLoaded = true;
+    if (this.#bar.contains(this.#progress) && !this.#bar.hasAttribute("data-awaited")) this.#bar.remove();
+  }
+
+  #mark(isPressed: boolean, control: HTMLElement | undefined): void {
+    this.#pressed?.removeAttribute("data-waits-for-engine");
+    this.#pressed = control;
+    control?.setAttribute("data-waits-for-engine", "");
+    this.#bar.toggleAttribute("data-pressed", isPressed);
+    if (this.#bar.contains(this.#progress)) this.#bar.firstChild?.replaceWith(span(this.#loadingText));
+    this.progress(0);
+  }
+
+  get #loadingText(): string {
+    return this.#texts[this.#bar.hasAttribute("data-pressed") ? "pressed" : "loading"] ?? "";
   }
 
   #show(role: string, text: string, control: HTMLElement): void {
