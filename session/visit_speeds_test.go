@@ -3,12 +3,13 @@ package session
 import (
 	"testing"
 	"time"
+
+	"raftplayground/session/journal"
 )
 
 func TestVisitSpeedsTakeAsLongAsALiveVisit(t *testing.T) {
-	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
-		visit := create(t, m, Request{Visit: true, Pace: true})
-		first := keyframeOf(t, visit).State
+	inBubbleWithJournal(t, &journal.Memory{}, DefaultLimits(), func(t *testing.T, m *Manager) {
+		visit := find(t, m, "aglle43kdd4initkjafubfkx7a") // any visit would do
 		s := spectate(t, visit)
 		defer s.sub.Close()
 		s.leader()
@@ -33,8 +34,8 @@ func TestVisitSpeedsTakeAsLongAsALiveVisit(t *testing.T) {
 			span := max(0, end-max(pair[0], float64(from)))
 			recorded += time.Duration(span / pair[1] * float64(time.Microsecond))
 		}
-		if (recorded - live).Abs() > live/5 {
-			t.Errorf("seed %d: the recorded speeds take %v, and the live visit %v", first.Seed, recorded, live)
+		if (recorded - live).Abs() > live/10 {
+			t.Errorf("the recorded speeds take %v, and the live visit %v", recorded, live)
 		}
 	})
 }
