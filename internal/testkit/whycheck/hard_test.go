@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/testkit/whycheck"
+	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
 	"raftplayground/raft/why"
 	"raftplayground/web/i18n"
@@ -90,6 +91,7 @@ func TestHardRuns(t *testing.T) {
 		})
 	}
 	for name, seed := range map[string]uint64{
+		"a follower reads without applying entries":        10120447,
 		"another election follows the slow one":            700388,
 		"a command follows the last change of leader":      701076,
 		"the replay has a later election":                  5000228,
@@ -141,6 +143,20 @@ func TestReplayOfALagEndsAfterTheServerHasCaughtUp(t *testing.T) {
 			passes(t, s.Run, &a.Answer)
 		}
 	})
+}
+
+// Without the second partition, the first one leaves no majority after the crash. Such a replay has no leader to keep.
+func TestReplayOfALeaderChangeHasALeader(t *testing.T) {
+	s, err := sim.ParseScenario([]byte(`{"version":1,"engine":4,"seed":2573,"servers":5,"until":4920000,"actions":[
+		{"at":1000000,"do":"partition","groups":[["S2","S5"],["S1","S3","S4"]]},
+		{"at":1100000,"do":"partition","groups":[["S3"],["S1","S2","S4","S5"]]},
+		{"at":3100000,"do":"crash","server":"S1"},{"at":3120000,"do":"write","key":"x","value":"1"},
+		{"at":4120000,"do":"write","key":"x","value":"2","to":"S4"},{"at":4520000,"do":"healAll"}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, a := answerAtEnd(t, s, why.Query{Question: why.Change})
+	passes(t, run, &a)
 }
 
 // One command changes two settings, and only one of them matters.

@@ -18,6 +18,12 @@ func answerTo(t *testing.T, actions string, until raft.Micros, q why.Query) (*wh
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.Until = until
+	return answerAtEnd(t, s, q)
+}
+
+func answerAtEnd(t *testing.T, s sim.Scenario, q why.Query) (*whycheck.Run, why.Answer) {
+	t.Helper()
 	history := why.NewHistory(s.Begin())
 	run, err := whycheck.Start(s.Begin(), history.Observe)
 	for _, action := range s.Actions {
@@ -28,7 +34,7 @@ func answerTo(t *testing.T, actions string, until raft.Micros, q why.Query) (*wh
 	if err != nil {
 		t.Fatal(err)
 	}
-	run.RunUntil(until)
+	run.RunUntil(s.Until)
 	a, err := why.Ask(run.Cluster, history, q)
 	if err != nil {
 		t.Fatal(err)

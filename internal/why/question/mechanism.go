@@ -71,7 +71,10 @@ func tellSuccess(v *view.View, a *answer.Answer, o *history.Operation) {
 		if o.Asked != claim.Server {
 			claim.Peer = o.Asked
 		}
-		a.Add(claim)
+		// With a rule turned off, a follower answers without waiting for the entry that the leader named.
+		if claim.Peer == raft.None || o.Index >= claim.PeerIndex {
+			a.Add(claim)
+		}
 	case len(o.Effects) > 0:
 		tellDecision(v, a, o.Effects[0].Entry, o)
 	}
