@@ -281,6 +281,12 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 		v := &visitor{site, rand.New(rand.NewPCG(seed, 0)), seed, router, request{}, reached}
 		v.readSession()
 	})
+	t.Run("a story with many chapters and many keys", func(t *testing.T) {
+		const seed = 10120367
+		site := homework{site: newSite(t, limits, Options{Lessons: library})}
+		v := &visitor{site, rand.New(rand.NewPCG(seed, 2)), seed, router, request{}, reached}
+		v.tellStory()
+	})
 	if kinds < len(visitors) || t.Failed() {
 		return
 	}

@@ -177,6 +177,26 @@ func pendingWrite(state *sim.State) (write *raft.Entry, leader *sim.ServerState)
 	return nil, nil
 }
 
+// manyKeys is more keys than an ordinary run has.
+const manyKeys = 1000
+
+// DropUnshownValues saves memory for a caller that holds many states only to draw them. It reduces each large state machine to the one
+// key that the state's table shows.
+func DropUnshownValues(state *sim.State) {
+	key := shownKey(state)
+	for i := range state.Servers {
+		s := &state.Servers[i]
+		if len(s.Machine) <= manyKeys {
+			continue
+		}
+		value, isSet := s.Machine[key]
+		s.Machine = map[string]string{}
+		if isSet {
+			s.Machine[key] = value
+		}
+	}
+}
+
 // shownKey returns the key that was last used. Without a request of the user's, it is x, or else the first key that a server has.
 func shownKey(state *sim.State) (key string) {
 	for _, op := range slices.Backward(state.Operations) {

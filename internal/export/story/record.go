@@ -234,6 +234,7 @@ func (r *recorder) play(c Chapter) error {
 	}
 	r.Chapters = append(r.Chapters, cuedChapter{c, still.cue})
 	r.stills = append(r.stills, still)
+	picture.DropUnshownValues(&state)
 	r.states = append(r.states, &state)
 	return nil
 }
