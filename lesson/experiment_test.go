@@ -12,7 +12,7 @@ import (
 const plotYAML = `version: 2
 steps:
   - id: timeouts
-    start: {engine: 4, seed: 7, servers: 5}
+    start: {engine: 5, seed: 7, servers: 5}
     experiment:
       name: downtime
       params: {series: [raft], spread: 25}

@@ -15,7 +15,8 @@ func TestTeachersPage(t *testing.T) {
 	for lang, text := range map[string]string{"en": "Why can&#39;t the old leader commit anything?", "zh-Hans": "旧领导者为什么无法提交写入？"} {
 		page := s.get("/teaching?lang="+lang[:2], "Accept", "text/html")
 		wantPage(t, page, http.StatusOK, lang)
-		_, body, _ := strings.Cut(page.body, "<body") // the head links to teaching.css
+		_, body, _ := strings.Cut(page.body, "<body")           // the head links to teaching.css
+		body = strings.ReplaceAll(body, "guides/teaching.", "") // the guide's file name is no catalog key
 		if !strings.Contains(page.body, text) || !strings.Contains(page.body, `href="/lessons/two-leaders#text"`) || strings.Contains(body, "teaching.") {
 			t.Errorf("%s: %.300s", lang, page.body)
 		}

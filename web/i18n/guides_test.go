@@ -15,7 +15,7 @@ var otherProgramsNames = map[string][]string{
 	"assignments.md":    {"Import", "CSV file"},
 	"assignments.zh.md": {"导入", "CSV 文件"},
 	"embedding.md":      {"Settings > Notebook > Windowing mode"},
-	"static-site.md":    {"Settings > Pages", "Actions", "Source", "GitHub Actions", "Actions > Publish on GitHub Pages > Run workflow"},
+	"static-site.md":    {"Settings > Pages", "Actions", "Source", "GitHub Actions", "Actions > Publish on GitHub Pages > Run workflow", "Sync fork > Update branch"},
 	"lti.md": {
 		"Add an activity or resource", "Select content", "External Tool", "Find", "Points", "Display Grade as", "Point",
 		"Maximum grade", "Site administration > Plugins > Activity modules > External tool > Manage tools", "Add LTI Advantage",
