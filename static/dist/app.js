@@ -1,1 +1,1 @@
-import{Ad as r,Gd as a,Hd as t}from"./chunk-D6NF7R6H.js";await a();t(r());
+import{Ld as r,Rd as a,Sd as t}from"./chunk-PGBSCJF5.js";await a();t(r());
