@@ -18,28 +18,28 @@ export class NextSteps extends View {
   #shown: Shown | undefined;
   /** The last action when the buttons were drawn. */
   #shownAfter: readonly unknown[] = [];
-  #hovered: Pointed;
+  /** The part of the card under the pointer. A drawing can give that element to another move, without an event. */
+  #hovered: EventTarget | null = null;
 
   connectedCallback(): void {
     document.addEventListener(intentEvent, () => {
       this.#mayPause = false;
     });
-    this.parentElement?.addEventListener("pointerover", ({ target }) => this.#hover(kindOf(target) ?? "card"));
-    this.parentElement?.addEventListener("pointerleave", () => this.#hover(undefined));
+    this.parentElement?.addEventListener("pointerover", ({ target }) => this.#hover(target));
+    this.parentElement?.addEventListener("pointerleave", () => this.#hover(null));
     // The focus has arrived by the next frame.
     this.addEventListener("focusout", () => requestAnimationFrame(() => this.again()));
   }
 
-  #hover(pointed: Pointed): void {
-    if (pointed === this.#hovered) return;
-    this.#hovered = pointed;
+  #hover(target: EventTarget | null): void {
+    this.#hovered = target;
     this.again();
   }
 
   /** The keyboard points with its focus. */
   get #pointed(): Pointed {
-    const focused = kindOf(this.querySelector(":focus-visible"));
-    return this.#hovered === "card" ? (focused ?? "card") : (this.#hovered ?? focused);
+    const kind = kindOf(this.#hovered) ?? kindOf(this.querySelector(":focus-visible"));
+    return kind ?? (this.#hovered ? "card" : undefined);
   }
 
   /** The server starts a new cluster as soon as someone looks. The page pauses it again, so the visitor can read first. */
@@ -111,6 +111,9 @@ export class NextSteps extends View {
     const { why, intent } = move;
     const isSent = intent.kind === "command" && pending.some((command) => command.do === intent.command.do);
     const press = (): void => {
+      // Commands share an instant only while the clock stands still. Their acceptance starts it again.
+      const isSeveral = intent.kind === "sequence" && intent.commands.length > 1;
+      if (isSeveral && why === undefined) this.raise({ kind: "autoplay", do: "stop" });
       this.carryOut(move);
       this.#shown = undefined;
       this.again();
@@ -121,7 +124,7 @@ export class NextSteps extends View {
 }
 
 function kindOf(target: EventTarget | null): Pointed {
-  const element = target instanceof Element ? target.closest<HTMLElement>("pg-next [data-step]") : null;
+  const element = target instanceof Element ? target.closest<HTMLElement>("[data-step]") : null;
   return element?.dataset["step"] as Pointed;
 }
 
