@@ -86,6 +86,13 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     now.servers.every(({ Name, Hears }) =>
       Hears?.every((other) => claim.servers?.includes(Name) === claim.servers?.includes(other)),
     );
+  /** Another leader can send a follower what this one doesn't. */
+  const untilAnotherLeads = (): Moment[] => {
+    const isRival = ({ Name, Role, Term }: Server): boolean =>
+      Name !== claim.leader && Role === "leader" && Term >= leader.Term;
+    const end = later.findIndex(({ servers }) => servers.some(isRival));
+    return end < 0 ? later : later.slice(0, end);
+  };
   const sends = (): boolean => (now.action?.to ?? claim.server) === claim.server;
   const reads = (): boolean => writes((one) => one.outcome === "ok" && (one.result ?? "") === (claim.result ?? ""));
   const isCutOff = (): boolean => server.Role === "leader" && !server.Reach.Reached && counts(server);
@@ -607,7 +614,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     forgotten: () =>
       works() &&
       server.Match > server.Last &&
-      later.every(
+      untilAnotherLeads().every(
         (then) => named(claim.server, then).Match !== server.Match || named(claim.server, then).Last === server.Last,
       ),
     workload: () =>

@@ -23,7 +23,8 @@ import { placeOfPoint, storyteller, type ToldStory, tell } from "./story";
 
 /** What a line says that it didn't say before it was extended. */
 function addition(line: Line, replaced: readonly Line[]): Line {
-  const old = line.times ? undefined : replaced.find(({ kind }) => kind === line.kind);
+  const isExtensible = !line.times && line.kind !== "split"; // each partition replaces the previous one
+  const old = isExtensible ? replaced.find(({ kind }) => kind === line.kind) : undefined;
   return {
     ...line,
     servers: line.servers?.filter((name) => !old?.servers?.includes(name)) ?? [],
