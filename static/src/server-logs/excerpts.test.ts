@@ -34,7 +34,7 @@ function excerpt(logs: readonly Line[][], start: number, seconds: number): strin
   );
 }
 
-const samples = readdirSync(folder).filter((entry) => !entry.includes(".") && entry !== "outages");
+const samples = readdirSync(folder).filter((entry) => !entry.includes(".") && !entry.startsWith("outage-"));
 
 for (const name of samples) {
   test(`every excerpt of ${name} is one cluster, with no unknown time`, (t) => {

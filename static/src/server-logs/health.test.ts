@@ -53,11 +53,11 @@ test("a restart is reported, and a server's first start isn't one", () => {
     const restarts = read(...logs)?.clusters[0]?.warnings.filter(({ code }) => code === "restart") ?? [];
     return restarts.map(({ fields }) => `${fields["server"]} ${fields["n"]} ${fields["time"]}`);
   };
-  assert.deepEqual(restartsIn(...sample("outages/followers-killed")), [
+  assert.deepEqual(restartsIn(...sample("outage-followers-killed")), [
     "m1 1 2027-01-04 11:30:33.026",
     "m2 1 2027-01-04 11:30:32.944",
   ]);
-  assert.deepEqual(restartsIn(...sample("outages/follower-cut-off")), []);
+  assert.deepEqual(restartsIn(...sample("outage-follower-cut-off")), []);
   // Initializing Vault starts only Raft again, and a banner has the time of the next line.
   assert.deepEqual(restartsIn(...sample("vault-text")), ["vault2 1 2026-12-26 02:47:24.335"]);
 });

@@ -55,7 +55,7 @@ function* damagedCopies(log: string): Iterable<string> {
 }
 
 for (const [name, [measured, expected, ...disclaimers]] of Object.entries(runs)) {
-  const logs = sample(`outages/${name}`);
+  const logs = sample(`outage-${name}`);
 
   test(`${name}: the title counts the changes, and gives their total duration or else a cause`, () => {
     assert.equal(title(...logs), expected);
@@ -75,15 +75,15 @@ for (const [name, [measured, expected, ...disclaimers]] of Object.entries(runs))
 }
 
 test("a crash has a duration although the old leader's log ends with it, or the logs begin just before it", () => {
-  const logs = sample("outages/two-crashes");
+  const logs = sample("outage-two-crashes");
   const rotated = logs.map((log) => log.replace(/^.*T11:30:3[0-8].*\n|^.*T11:30:[12]\d.*\n/gm, ""));
   assert.deepEqual(outagesIn(rotated), [1.2]);
   assert.deepEqual(outagesIn(logs.map((log) => log.replace(/^.*T11:30:4[3-9].*\n/gm, ""))), [15.8, 1.2]);
 });
 
 test("a refusal ends an outage only if it answers the winner's request in the winning term, and in time", () => {
-  assert.deepEqual(outagesIn(sample("outages/vote-ignored")), [14.6, 2.5]);
-  const [winner = "", voter = "", old = ""] = sample("outages/vote-refused");
+  assert.deepEqual(outagesIn(sample("outage-vote-ignored")), [14.6, 2.5]);
+  const [winner = "", voter = "", old = ""] = sample("outage-vote-refused");
   const outagesWith = (log: string) => outagesIn([winner, voter, log]);
   const refusal = /(rejected MsgVote from )(\w+)(.* at term )3/;
   assert.deepEqual(outagesWith(old), [19]);
@@ -97,7 +97,7 @@ test("a refusal ends an outage only if it answers the winner's request in the wi
 });
 
 test("a refusal that is logged just after the win ends an outage too", () => {
-  const logs = sample("outages/vote-ignored").map((log) => log.replace(/59\.440Z(?=.*ignored a MsgVote)/, "59.600Z"));
+  const logs = sample("outage-vote-ignored").map((log) => log.replace(/59\.440Z(?=.*ignored a MsgVote)/, "59.600Z"));
   assert.deepEqual(outagesIn(logs), [14.7, 2.5]);
 });
 
@@ -105,21 +105,21 @@ test("a higher term starts an outage only if it deposes a leader that has just w
   const won = Date.parse("2027-01-04T19:26:59.440Z");
   const delayed = (time: string): string =>
     Date.parse(time) > won ? new Date(Date.parse(time) + 5000).toISOString() : time;
-  const logs = sample("outages/vote-ignored").map((log) => log.replace(/(?<="ts":")[^"]+/g, delayed));
+  const logs = sample("outage-vote-ignored").map((log) => log.replace(/(?<="ts":")[^"]+/g, delayed));
   assert.equal(changesIn(logs).at(-1)?.cause.code, "higherTerm");
   assert.equal(changesIn(logs).at(-1)?.outage, null);
 });
 
 test("the cause of a long outage isn't hidden by that of the election after it", () => {
-  assert.equal(read(...sample("outages/vote-ignored"))?.finding?.code, "quorumLost");
+  assert.equal(read(...sample("outage-vote-ignored"))?.finding?.code, "quorumLost");
 });
 
 test("the summary states the cause once, whether or not the title has it", () => {
   for (const [name, cause] of [
     ["etcd-json", "A disk sync"],
     ["etcd-two-killed", "stepped down"],
-    ["outages/all-frozen", "closed just before"],
-    ["outages/vote-refused", "lost contact"],
+    ["outage-all-frozen", "closed just before"],
+    ["outage-vote-refused", "lost contact"],
   ] as const) {
     const account = read(...sample(name));
     assert.ok(account);
@@ -138,7 +138,7 @@ test("trouble that isn't over stays in the title", () => {
 test("a follower that keeps campaigning matters more than a heartbeat that was slightly late, but less than a stall", () => {
   const findingWith = (late: string) => {
     const warning = `{"level":"warn","ts":"2027-01-04T11:31:30.000Z","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","exceeded-duration":"${late}"}\n`;
-    const [leader = "", ...others] = sample("outages/follower-cut-off");
+    const [leader = "", ...others] = sample("outage-follower-cut-off");
     return read(leader + warning, ...others)?.finding?.code;
   };
   assert.deepEqual([findingWith("8ms"), findingWith("3s")], ["timeout", "lateHeartbeat"]);
@@ -153,7 +153,7 @@ test("no sentence about a change makes a server its own opponent", () => {
     "raft.node: b7 elected leader 3c at term 5",
   ].map((line) => `raft2026/03/09 10:14:51 INFO: ${line}\n`);
   assert.equal(changesIn([reelection.join("")]).at(-1)?.cause.code, "peerCampaign");
-  const names = [...Object.keys(stories), ...Object.keys(runs).map((name) => `outages/${name}`)];
+  const names = [...Object.keys(stories), ...Object.keys(runs).map((name) => `outage-${name}`)];
   for (const log of [reelection.join(""), ...names.flatMap(sample)]) {
     for (const { cause } of changesIn([log])) {
       if (cause.fields["from"] !== cause.fields["peer"]) continue;
