@@ -168,7 +168,7 @@ export class Importer {
       warnings,
       limits: [
         ...unconnected(groups),
-        ...downtimeLimits({ changes, warnings }),
+        ...downtimeLimits({ changes, warnings }, entries),
         ...excerpt,
         ...ignored,
         ...limitsOf(cluster, entries, shifts),

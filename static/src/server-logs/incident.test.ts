@@ -110,6 +110,31 @@ test("a higher term starts an outage only if it deposes a leader that has just w
   assert.equal(changesIn(logs).at(-1)?.outage, null);
 });
 
+test("logs that begin during an outage get no total, because it would omit the time before their first leader", () => {
+  const [m1 = "", m2 = "", m3 = ""] = sample("outage-vote-ignored").map((log) =>
+    log.replace(/^.*T19:26:([0-4]\d|5[0-6]).*\n/gm, ""),
+  );
+  for (const logs of [[m1, m2, m3], [m1, m3], [m1]]) {
+    assert.deepEqual(outagesIn(logs), logs.length === 3 ? [2.5] : []);
+    assert.equal(read(...logs)?.downtime, null);
+  }
+  assert.deepEqual(disclaimersIn([m1, m2, m3]), ["noTotal"]);
+});
+
+test("a new cluster gets a total, however many terms its first election took", () => {
+  const later = (log: string): string => log.replace(/(?<=term:? )[2-9]\b/g, (term) => String(Number(term) + 3));
+  const logs = sample("outage-followers-killed").map(later);
+  assert.equal(changesIn(logs)[0]?.term, 5);
+  assert.match(title(...logs) ?? "", /no leader for about 13.8 s/);
+});
+
+test("a transfer is in the title only if the old leader's log shows it", () => {
+  const [, , successor = ""] = sample("etcd-failed-transfer");
+  assert.equal(title(successor), "The logs show 1 leader change.");
+  const around = sample("etcd-json").map((log) => log.replace(/^(?!.*T02:46:1[0-4]).*\n/gm, ""));
+  assert.match(title(...around) ?? "", /^The logs show 1 leader change. \w+ transferred its leadership.$/);
+});
+
 test("the cause of a long outage isn't hidden by that of the election after it", () => {
   assert.equal(read(...sample("outage-vote-ignored"))?.finding?.code, "quorumLost");
 });

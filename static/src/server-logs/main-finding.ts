@@ -119,10 +119,16 @@ function tallyOf({ cause }: Change, clusters: readonly ClusterAccount[]): Pick<M
   return { tally: { code: alike === n ? "all" : some, fields: { n, alike } } };
 }
 
+/** A request to take over can arrive long after the leader gave up on it, which only the leader's own log shows. */
+function isSettled({ from, cause, certainty, evidence }: Change): boolean {
+  if (cause.code !== "transfer" && cause.code !== "likelyTransfer") return certainty.code !== "open";
+  return evidence.some(({ server }) => server === from);
+}
+
 function findingOf(subject: Subject, clusters: readonly ClusterAccount[]): MainFinding | null {
   if (subject === undefined) return null;
   if ("cause" in subject) {
-    const explainsChange = isLeaderChange(subject) && subject.certainty.code !== "open";
+    const explainsChange = isLeaderChange(subject) && isSettled(subject);
     return { group: "cause", explainsChange, ...subject.cause, ...tallyOf(subject, clusters) };
   }
   const { code, fields, quote } = subject;
