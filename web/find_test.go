@@ -41,6 +41,13 @@ func TestSearchFindsWhatPeopleType(t *testing.T) {
 	}
 }
 
+func TestSearchSeparatesAResultsPlaceFromItsTitle(t *testing.T) {
+	found := results(t, embedSite(t, Options{}), i18n.English, "heartbeat")
+	if want := `<li><span class="hint">Glossary</span> <a `; !strings.Contains(found, want) {
+		t.Errorf("%q is missing from %s", want, found)
+	}
+}
+
 func TestSearchShowsTheQuestionAndItsAnswerAboveTheLink(t *testing.T) {
 	s := embedSite(t, Options{})
 	const link = `<a href="/lessons/crash-and-memory#back">`
