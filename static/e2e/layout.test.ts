@@ -132,8 +132,6 @@ test("the page doesn't jump when its script takes over", async ({ program, visit
     for (const part of [".card", "pg-ring", "pg-logs", "pg-spacetime", ".time"]) {
       const [before, after] = await Promise.all([without.page.locator(part).boundingBox(), moving.page.locator(part).boundingBox()]);
       assert.ok(before !== null && after !== null);
-      // The first card is short, and grows around its middle once it has a story.
-      if (part === ".card") for (const box of [before, after]) box.y += box.height / 2;
       for (const edge of ["x", "y", "width"] as const) {
         assert.ok(Math.abs(before[edge] - after[edge]) <= 1, `${part} moves ${moment}: ${edge} was ${before[edge]}, is ${after[edge]}`);
       }
