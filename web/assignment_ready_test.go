@@ -1,6 +1,7 @@
 package web
 
 import (
+	"fmt"
 	"html"
 	"net/http"
 	"strings"
@@ -186,6 +187,8 @@ func TestOnCorrectnessTheFirstEntryWithWorkCounts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := gradedSite(t, lessons, nil).assignGraded("lesson", "two-leaders", "lesson", "quorums", "idea", "elections")
 			first, second := h.enroll("1001"), h.enroll("alee")
+			// Two different names would be a warning of their own.
+			h.redirect(h.submit(h.results+"/students/"+string(h.stored().Students[1].Learner), "name", "Student 1001", "identifier", "alee"))
 			test.first(first)
 			second.solve("elections-1", 0)
 			second.solve("elections-2", 0)
@@ -257,6 +260,51 @@ func TestTheGradesAreReadyOnlyOnceEveryDeadlineHasPassed(t *testing.T) {
 	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.export.late", i18n.A("n", 1))
 	h.redirect(h.submit(h.results+"/students/"+string(h.stored().Students[0].Learner)+"/extension", "date", day(2)))
 	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.ready.soFar")
+}
+
+func TestAnAttemptGrantedAfterTheDeadlineCanStillChangeAGrade(t *testing.T) {
+	h := gradedSite(t, gradedLessons(t), nil).assignGraded("lesson", "election")
+	s := h.enroll("1001")
+	h.redirect(h.submit(h.results+"/settings", "title", "T", "lesson", "election", "date", time.Now().AddDate(0, 0, -2).Format(time.DateOnly)))
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.ready")
+	h.redirect(h.submit(h.results+"/students/"+string(h.stored().Students[0].Learner)+"/grant", "item", "elections-1", "do", "attempt"))
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.ready.soFar")
+	s.solve("elections-1", 0)
+	if s.grade() == 0 {
+		t.Error("the granted attempt has earned nothing")
+	}
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.ready")
+}
+
+func TestTwoNamesUnderOneIDAreNotHiddenBehindReady(t *testing.T) {
+	for name, roster := range map[string]string{"no roster": "", "no names": "Student ID\n20261001\n20261002\n"} {
+		for goals := range 2 {
+			t.Run(fmt.Sprint(name, ", goals: ", goals), func(t *testing.T) {
+				h := newHomework(t, Options{}, "lesson", "find-the-bug")
+				if roster != "" {
+					h.redirect(h.uploadRoster(roster))
+				}
+				h.joinAndEarn("Ann Lee", "20261001", goals)
+				h.joinAndEarn("Bo Li", "20261001", 2)
+				h.wantReady(false)
+				h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.students.sharedID", i18n.A("n", 1))
+				h.redirect(h.submit(h.results+"/students/"+string(h.stored().Students[1].Learner), "name", "Bo Li", "identifier", "20261002"))
+				h.wantReady(true)
+			})
+		}
+	}
+}
+
+func TestAStudentWhoseRowIsInDoubtIsNotToldThatTheirIDIsMissing(t *testing.T) {
+	h := newHomework(t, Options{}, "lesson", "find-the-bug")
+	h.redirect(h.uploadRoster("Student ID,Name\n20261001,Ann Lee\n20261002,Bo Li\n"))
+	own := h.redirect(h.submit(h.link, "name", "Ann Lee", "identifier", "20261001"))
+	h.redirect(h.uploadRoster("Student ID,Name\n20261001,Ann Whitfield\n20261002,Bo Li\n"))
+	page := h.get(own)
+	h.wantText(page, http.StatusOK, "ui.assignment.work.unmatched")
+	if strings.Contains(html.UnescapeString(page.body), "isn't on the class roster") {
+		t.Error("the page denies that the roster has the student's ID")
+	}
 }
 
 func TestThePreviewSuggestsUTF8OnlyAfterAGuess(t *testing.T) {

@@ -114,6 +114,12 @@ func TestCoursePlatformFromRegistrationToGradebook(t *testing.T) {
 		t.Errorf("the student gets ?%s and status %d: %s", query, page.StatusCode, page.body)
 	}
 
+	// Nothing is sent for a student without work, so the platform decides what they get.
+	zero := i18n.For(i18n.English).T("ui.assignment.export.absent", i18n.A("n", 1))
+	if strings.Contains(one.get(launch(platform.Launch(activity, "teacher", lms.Instructor))).body, zero) {
+		t.Errorf("the results say %q", zero)
+	}
+
 	platform.Intercept(lms.Down)
 	two.saveProgress(two.redirect(two.submit("/lessons/quiz", "learner", path.Base(own)))+"/progress", `{"picks":{"a":"yes"}}`, http.StatusOK)
 	results := launch(platform.Launch(activity, "teacher", lms.Instructor))

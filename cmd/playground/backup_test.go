@@ -302,5 +302,9 @@ func TestTeachersAreWarnedOnlyIfARestoreReplacedLostWork(t *testing.T) {
 				t.Errorf("%s directory: %q is shown: %t", state, warning, got)
 			}
 		}
+		// Nothing removes those warnings, so the page must not tell the teacher to wait for that.
+		if got := strings.Contains(c.page(results), `id="readiness"`); got != (dir == intact) {
+			t.Errorf("%s directory: the page says whether the grades are ready: %t", state, got)
+		}
 	}
 }

@@ -12,7 +12,8 @@ import (
 type readiness int
 
 const (
-	// unrated applies until someone has started, and where a course platform's panel says how far the grades are.
+	// unrated applies until someone has started, and where a course platform's panel says how far the grades are. It also applies
+	// after a restore from a backup, whose warning the teacher can't settle.
 	unrated readiness = iota
 	notReady
 	// readySoFar means that nothing waits for the teacher, but that a student can still earn more.
@@ -20,18 +21,18 @@ const (
 	ready
 )
 
-// readiness is notReady whenever the page has a warning about the grades.
+// readiness is notReady whenever the page has a warning about the grades that the teacher can settle.
 func (d ResultsData) readiness(changed []changedLesson) readiness {
 	a := d.Assignment
-	isIncomplete := d.RosterDamaged || !a.Restored.IsZero()
+	isRestored := !a.Restored.IsZero() || d.count(assignment.Row.Restored) > 0
 	hasChanged := slices.ContainsFunc(changed, changedLesson.needsDecision) || d.hasUnavailableExercises()
 	isOpenFor := func(s assignment.Student) bool { return a.Due.IsZero() || time.Now().Before(a.DueFor(s)) }
 	switch {
-	case isIncomplete || hasChanged || d.count(mayChange) > 0:
+	case d.RosterDamaged || hasChanged || d.count(mayChange) > 0:
 		return notReady
-	case a.Platform || len(a.Students) == 0:
+	case isRestored || a.Platform || len(a.Students) == 0:
 		return unrated
-	case slices.ContainsFunc(a.Students, isOpenFor):
+	case slices.ContainsFunc(a.Students, isOpenFor) || d.count(hasTimelyAttempt) > 0:
 		return readySoFar
 	}
 	return ready
@@ -39,7 +40,7 @@ func (d ResultsData) readiness(changed []changedLesson) readiness {
 
 // mayChange reports whether something other than new work could still change a grade because of this row.
 func mayChange(row assignment.Row) bool {
-	return isUnknown(row) || row.Restored() || needsCheck(row) || hasRepeatedWork(row)
+	return isUnknown(row) || needsCheck(row) || hasRepeatedWork(row) || mayBeTwoPeople(row)
 }
 
 // exportFacts says what the files contain that needs no decision.
@@ -52,7 +53,9 @@ func (d ResultsData) exportFacts() (facts []string) {
 	if len(d.Roster) == 0 && !d.Assignment.Platform && !d.RosterDamaged {
 		facts = append(facts, d.Printer.T("ui.assignment.export.noRoster"))
 	}
-	add("ui.assignment.export.absent", getsZeroForNoWork)
+	if !d.Assignment.Platform { // a platform is sent no grade for them
+		add("ui.assignment.export.absent", getsZeroForNoWork)
+	}
 	add("ui.assignment.export.late", hasLateWork)
 	add("ui.assignment.export.unlisted", hasWorkForNobody)
 	add("ui.assignment.export.unknown", func(row assignment.Row) bool { return isUnknown(row) && !isUndecided(row) })
@@ -77,6 +80,13 @@ func hasWorkForNobody(row assignment.Row) bool {
 
 func hasRepeatedWork(row assignment.Row) bool { return !row.Unlisted && row.EntriesWithWork() > 1 }
 func hasLateWork(row assignment.Row) bool     { return !row.Unlisted && row.Best.Score.Late > 0 }
+
+func hasTimelyAttempt(row assignment.Row) bool { return !row.Unlisted && row.Best.HasTimelyAttempt }
+
+// mayBeTwoPeople reports whether a row may have a classmate's work, which no menu asks about.
+func mayBeTwoPeople(row assignment.Row) bool {
+	return !row.Unlisted && row.HasMixedNames && row.EntriesWithWork() > 0
+}
 
 func getsZeroForNoWork(row assignment.Row) bool {
 	return !row.Unlisted && row.EntriesWithWork() == 0 && !isUnknown(row)

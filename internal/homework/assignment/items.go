@@ -221,6 +221,7 @@ func (e Entry) Item(a *Assignment, key string) (item Item, of Subject, err error
 func (a *Assignment) gradeCorrectness(e *Entry, lessons []*lesson.Lesson) {
 	count := func(item Item) Score {
 		e.noteMarked(item.marked, a.DueFor(e.Student))
+		e.HasTimelyAttempt = e.HasTimelyAttempt || item.Next > 0 && !item.overdue
 		return item.Score
 	}
 	for _, slot := range a.Exercises {
