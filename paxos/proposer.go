@@ -133,9 +133,9 @@ func (n *Node) lead() {
 		}
 		switch i, known := search(found, s); {
 		case known:
-			n.propose(found[i], ReasonFound, RuleAdoptHighest)
+			n.proposeAgain(found[i], ReasonFound, RuleAdoptHighest)
 		case !n.breaks(RuleFillGaps):
-			n.propose(Entry{Slot: s, Kind: NoOp}, ReasonGap, RuleFillGaps)
+			n.proposeAgain(Entry{Slot: s, Kind: NoOp}, ReasonGap, RuleFillGaps)
 		}
 	}
 	n.beat()
@@ -143,6 +143,26 @@ func (n *Node) lead() {
 
 // propose asks all acceptors to accept a value for its slot (phase 2a). The leader is one of them.
 func (n *Node) propose(e Entry, why Reason, rule Rule) {
+	n.sendAccepts(e, why, rule)
+	n.countOwn()
+}
+
+// proposeAgain is propose for a new leader, which may have thousands of slots to fill. No write completes in between, so it
+// doesn't check the earlier proposals again.
+func (n *Node) proposeAgain(e Entry, why Reason, rule Rule) {
+	n.sendAccepts(e, why, rule)
+	if n.countsOwnAcceptance(e.Slot) {
+		open := n.proposer.open
+		n.countAccepted(&open[len(open)-1], n.id)
+	}
+}
+
+func (n *Node) countsOwnAcceptance(slot Slot) bool {
+	return n.storage.durable(slot) || n.breaks(RuleDurableAccept)
+}
+
+// sendAccepts opens a proposal, and accepts it on this server.
+func (n *Node) sendAccepts(e Entry, why Reason, rule Rule) {
 	p := &n.proposer
 	e.Ballot = p.ballot
 	p.next = max(p.next, e.Slot+1)
@@ -152,7 +172,6 @@ func (n *Node) propose(e Entry, why Reason, rule Rule) {
 	for _, to := range n.others() {
 		n.send(&Message{Kind: Accept, To: to, Ballot: e.Ballot, Slot: e.Slot, Entries: []Entry{e}, Why: rule})
 	}
-	n.countOwn()
 }
 
 // onAccepted counts an acceptance. A value that a majority has accepted is chosen.
@@ -215,15 +234,14 @@ func (n *Node) beat() {
 // countOwn counts this server's own promise or acceptances, as far as they are on disk.
 func (n *Node) countOwn() {
 	p := &n.proposer
-	durable := n.storage.durable
 	switch p.role {
 	case Preparing:
-		if !slices.Contains(p.promises, n.id) && (durable(0) || n.breaks(RuleDurablePromise)) {
+		if !slices.Contains(p.promises, n.id) && (n.storage.durable(0) || n.breaks(RuleDurablePromise)) {
 			n.countPromise(n.id)
 		}
 	case Leader:
 		for _, o := range slices.Clone(p.open) { // countAccepted removes chosen proposals from p.open
-			if !slices.Contains(o.accepted, n.id) && (durable(o.slot) || n.breaks(RuleDurableAccept)) {
+			if !slices.Contains(o.accepted, n.id) && n.countsOwnAcceptance(o.slot) {
 				i := slices.IndexFunc(p.open, func(other proposal) bool { return other.slot == o.slot })
 				n.countAccepted(&p.open[i], n.id)
 			}

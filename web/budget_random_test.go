@@ -275,18 +275,17 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 			t.Logf("%v of CPU time", cpuTime()-began)
 		})
 	}
-	t.Run("thousands of partitions", func(t *testing.T) {
-		const seed = 46915835
-		site := homework{site: newSite(t, limits, Options{Lessons: library})}
-		v := &visitor{site, rand.New(rand.NewPCG(seed, 0)), seed, router, request{}, reached}
-		v.readSession()
-	})
-	t.Run("a story with many chapters and many keys", func(t *testing.T) {
-		const seed = 10120367
-		site := homework{site: newSite(t, limits, Options{Lessons: library})}
-		v := &visitor{site, rand.New(rand.NewPCG(seed, 2)), seed, router, request{}, reached}
-		v.tellStory()
-	})
+	for name, rare := range map[string]struct{ kind, seed int }{ // kind is an index of visitors
+		"thousands of partitions":                       {0, 46915835},
+		"a Multi-Paxos leader proposes thousands again": {0, 38106893},
+		"a story with many chapters and many keys":      {2, 10120367},
+	} {
+		t.Run(name, func(t *testing.T) {
+			site := homework{site: newSite(t, limits, Options{Lessons: library})}
+			source := rand.NewPCG(uint64(rare.seed), uint64(rare.kind))
+			visitors[rare.kind].visit(&visitor{site, rand.New(source), rare.seed, router, request{}, reached})
+		})
+	}
 	if kinds < len(visitors) || t.Failed() {
 		return
 	}

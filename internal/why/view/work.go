@@ -77,9 +77,14 @@ func (v *View) EventCost(e *sim.Event) int {
 	return 1
 }
 
+// backlogPerQueued is how many bytes of waiting entries count as one more queued message or write. A Multi-Paxos acceptor
+// writes the whole rest of its log for each slot that it accepts again.
+const backlogPerQueued = 1 << 10
+
 // StepCost is the work of a step with these events. Long queues make each of them slower.
 func StepCost(c *sim.Cluster, events int) int {
-	return 1 + events + events*(len(c.InFlight())+c.PendingWrites())/queuedPerEvent
+	queued := len(c.InFlight()) + c.PendingWrites() + c.Backlog()/backlogPerQueued
+	return 1 + events + events*queued/queuedPerEvent
 }
 
 // CopyCost is the work of copying a cluster.
