@@ -257,3 +257,9 @@ func TestFollowingThePlayerLeavesNoMarks(t *testing.T) {
 		}
 	}
 }
+
+func TestBriefQuestionLeavesAClosingQuoteWithItsSentence(t *testing.T) {
+	if got := briefQuestion("<p>S1 说：“日志止于条目 5。”你会投票吗？</p>"); got != "<p>你会投票吗？</p>" {
+		t.Errorf("got %s", got)
+	}
+}

@@ -119,7 +119,7 @@ func (t *textReader) passages(block ast.Node) []passage {
 
 var (
 	htmlToken     = regexp.MustCompile(`<[^>]*>|[^<]+`)
-	sentenceEnd   = regexp.MustCompile(`[.?!]\s+|[。？！]`)
+	sentenceEnd   = regexp.MustCompile(`[.?!]\s+|[。？！]”?`)
 	serverMention = regexp.MustCompile(`\bS[1-9]\b`)
 	pointerAttr   = regexp.MustCompile(`<span class="ref" data-ref="([a-z]+):([^"]+)"`)
 )
