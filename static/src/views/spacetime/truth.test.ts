@@ -153,7 +153,11 @@ function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
   });
   const changesNothing = (action: Action & { at: number }): boolean => {
     const leaders = facts.after(action.at - 1).servers.filter(({ Role }) => Role === "leader");
-    return action.do === "joint" && leaders.some(({ Voters }) => String(Voters) === String(action["servers"]));
+    // A joint change also removes the learners that it doesn't list.
+    const hasThoseMembers = leaders.some(
+      ({ Voters, Learners }) => String(Voters) === String(action["servers"]) && !Learners?.length,
+    );
+    return action.do === "joint" && hasThoseMembers;
   };
   const once = (kind: string, verbs: RegExp, words: RegExp): void => {
     const actions = facts.actions().filter((action) => verbs.test(action.do) && !changesNothing(action));
