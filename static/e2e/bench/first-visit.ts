@@ -68,7 +68,10 @@ async function seconds(url: string, line: Line, task: Task): Promise<number> {
   const page = await browser.newPage({ locale: "en-US" });
   await page.addInitScript(doTask, { ...task, intentEvent });
   await page.goto(proxy.url + task.path, { waitUntil: "commit" });
-  const doneAt = await page.waitForFunction("window.doneAt", undefined, { polling: 200, timeout: 180_000 });
+  const doneAt = await page.waitForFunction(() => Reflect.get(window, "doneAt"), undefined, {
+    polling: 200,
+    timeout: 180_000,
+  });
   const ms = Number(await doneAt.jsonValue());
   await page.close();
   proxy.close();
