@@ -23,6 +23,7 @@ for (const path of ["/", "/lessons/election/"]) {
   for (const visit of ["first visit", "reload"]) {
     const [start, before] = [host.requests.length, await cpuSeconds()];
     await (visit === "reload" ? page.reload() : page.goto(`http://127.0.0.1:${host.port}${path}`));
+    await page.waitForURL(/page=/); // the engine has the session
     await page.locator('html[data-connection="open"]').waitFor();
     console.log(
       `${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms, ${await cpuSince(before)}`,
