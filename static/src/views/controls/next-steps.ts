@@ -88,7 +88,8 @@ export class NextSteps extends View {
 
   protected override drawn(): void {
     const { suggestions = [], restart, topOnPhone } = this.#shown ?? {};
-    this.parentElement?.toggleAttribute("data-suggests", suggestions.length > 0);
+    if (suggestions.length > 0) this.parentElement?.setAttribute("data-suggests", String(suggestions.length));
+    else this.parentElement?.removeAttribute("data-suggests");
     this.parentElement?.toggleAttribute("data-restarts", restart !== undefined);
     this.parentElement?.toggleAttribute("data-tops", topOnPhone !== undefined);
     // A suggestion disappears once it has been taken.
