@@ -50,6 +50,13 @@ export async function saveScreens(studio: Studio): Promise<void> {
   await shoot("lesson", lesson);
   await lesson.close();
 
+  const request = await open(studio, `${studio.program.url}/lessons/same-logs?step=conflict`, {
+    viewport: { width: 1366, height: 640 },
+  });
+  await new Learner(request).playUntil("pick");
+  await shoot("request", request);
+  await request.close();
+
   const { session } = await studio.program.still();
   const page = await open(studio, session.url);
   const until = (wanted: (state: State) => boolean) => reach(page, session, wanted);
