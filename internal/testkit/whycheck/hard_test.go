@@ -145,6 +145,15 @@ func TestReplayOfALagEndsAfterTheServerHasCaughtUp(t *testing.T) {
 	})
 }
 
+func TestReplayOfARefusedVoteHasNoSuchRefusal(t *testing.T) {
+	s := newScenario(t, 5, 89622226, 0)
+	s.play(func() {
+		for _, a := range s.ask() {
+			passes(t, s.Run, &a.Answer)
+		}
+	})
+}
+
 // Without the second partition, the first one leaves no majority after the crash. Such a replay has no leader to keep.
 func TestReplayOfALeaderChangeHasALeader(t *testing.T) {
 	s, err := sim.ParseScenario([]byte(`{"version":1,"engine":4,"seed":2573,"servers":5,"until":4920000,"actions":[
