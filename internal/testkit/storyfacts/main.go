@@ -12,6 +12,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strconv"
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
@@ -43,6 +44,11 @@ func main() {
 		check(out.Encode(replay(name, scenario, *isWide)))
 	}
 	for seed := *first; seed < *first+*runs; seed++ {
+		check(out.Encode(play(seed, *isWide)))
+	}
+	for _, arg := range flag.Args() { // further seeds
+		seed, err := strconv.ParseUint(arg, 10, 64)
+		check(err)
 		check(out.Encode(play(seed, *isWide)))
 	}
 }

@@ -1,6 +1,6 @@
 // The entries that a log has just lost, which the state alone no longer shows.
 
-import type { Entry, Micros, ServerName, State } from "../wire/protocol";
+import type { Entry, Micros, Server, ServerName, State } from "../wire/protocol";
 import { entryAt } from "./entries";
 import { isChosen } from "./logs";
 import type { Past, Recorded } from "./past";
@@ -53,8 +53,12 @@ export function isSpare(entry: Entry, state: State): boolean {
     other.data?.client === client &&
     other.data.serial === serial &&
     (other.index !== entry.index || !isSame(entry, other, state));
-  if (state.servers.some((one) => one.log.some((other) => isTwin(other) && isChosen(one, other.index)))) return true;
-  // A snapshot or a restart may have hidden the commit.
+  const hasCommittedTwin = (one: Server): boolean =>
+    one.log.some(
+      (other) => isTwin(other) && [one, one.forgotten].some((known) => known && isChosen(known, other.index)),
+    );
+  if (state.servers.some(hasCommittedTwin)) return true;
+  // A snapshot may have hidden the commit, and a page that was loaded after a restart never saw it.
   const { index = entry.index } = state.operations.find((one) => one.client === client && one.serial === serial) ?? {};
   return index !== entry.index;
 }

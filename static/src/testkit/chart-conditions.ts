@@ -245,7 +245,10 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
       const all = facts.now.servers
         .map(({ Name }) => Name)
         .filter((server) => verbs.every((verb) => did(verb, { server })));
-      return who === all.join(", ") || who === `${all.length} servers`;
+      // Servers that also crashed at this instant have a label of their own.
+      const returning = all.filter((server) => !did(/^(crash|wipe)$/, { server }));
+      const groups = words === "* restarted" ? [all, returning] : [all];
+      return groups.some((names) => who === names.join(", ") || who === `${names.length} servers`);
     },
   });
   return {

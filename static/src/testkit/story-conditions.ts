@@ -86,11 +86,14 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     now.servers.every(({ Name, Hears }) =>
       Hears?.every((other) => claim.servers?.includes(Name) === claim.servers?.includes(other)),
     );
-  /** Another leader can send a follower what this one doesn't. */
-  const untilAnotherLeads = (): Moment[] => {
+  /** Another leader or a new snapshot can bring a follower the entries that this leader doesn't resend. */
+  const untilRescued = (): Moment[] => {
     const isRival = ({ Name, Role, Term }: Server): boolean =>
       Name !== claim.leader && Role === "leader" && Term >= leader.Term;
-    const end = later.findIndex(({ servers }) => servers.some(isRival));
+    const compaction = run.events.find(
+      (one) => one.kind === "snapshot" && one.server === claim.leader && one.seq > now.seq,
+    );
+    const end = later.findIndex(({ seq, servers }) => servers.some(isRival) || seq >= (compaction?.seq ?? Infinity));
     return end < 0 ? later : later.slice(0, end);
   };
   const sends = (): boolean => (now.action?.to ?? claim.server) === claim.server;
@@ -614,7 +617,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     forgotten: () =>
       works() &&
       server.Match > server.Last &&
-      untilAnotherLeads().every(
+      untilRescued().every(
         (then) => named(claim.server, then).Match !== server.Match || named(claim.server, then).Last === server.Last,
       ),
     workload: () =>

@@ -224,7 +224,9 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   // CI runs all of these, because a smaller sample misses some texts.
   const randomRuns = 60;
   const command = ["run", "../internal/testkit/storyfacts", "-runs", String(randomRuns), "-seed", String(firstSeed(0))];
-  const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
+  // The leader compacts its log while a wiped follower lacks entries.
+  const rare = ["89622204"];
+  const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const [kinds, failures] = [new Set<string>(), new Map<string, string>()];
   let [runs, checks, cards] = [0, 0, ""];
@@ -240,7 +242,7 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   }
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
-  assert.equal(runs, randomRuns);
+  assert.equal(runs, randomRuns + rare.length);
   const texts = Object.keys({ ...en, ...enPaxos }).flatMap(conditionOf);
   const unchecked = texts.filter((kind) => !kinds.has(kind) && ![...labels, ...wordings].includes(kind));
   if (unchecked.length > 0) missedTarget(t, `these texts need a condition, and a run that shows them: ${unchecked}`);

@@ -87,7 +87,9 @@ export function lag(plot: Plot, state: State, leader: Server): Ending | undefine
     if (!connected(state, one, leader) || hasUpTo(one, leader, leader.commitIndex, state)) continue;
     const about = { server: one.server, leader: leader.server };
     const headline = { kind: "behind", ...about } as const;
-    if (!state.algorithm && (leader.peers[one.server]?.matchIndex ?? 0) > lastIndex(one))
+    const matchIndex = leader.peers[one.server]?.matchIndex ?? 0;
+    const getsSnapshot = (leader.snapshot?.lastIncludedIndex ?? 0) > matchIndex;
+    if (!state.algorithm && matchIndex > lastIndex(one) && !getsSnapshot)
       return surprise(end(headline, { kind: "forgotten", ...about }));
     const loops = plot.lines.some(
       ({ kind, server, times = 0 }) => kind === "snapshot" && server === one.server && times > 1,

@@ -18,7 +18,12 @@ export type Handover = { readonly members: MemberChange } | { readonly transfer:
 
 type Members = { readonly voters: readonly ServerName[]; readonly learners: readonly ServerName[] };
 
-type Proposal = { readonly entry: Entry; readonly members: Members; readonly change: MemberChange };
+type Proposal = {
+  readonly leader: ServerName;
+  readonly entry: Entry;
+  readonly members: Members;
+  readonly change: MemberChange;
+};
 
 export class Handovers {
   readonly #configurations: Configurations;
@@ -51,7 +56,7 @@ export class Handovers {
     // Leaving a joint configuration only completes a change.
     if (steps.length === 0) return undefined;
     const change = { steps, isCommitted: false };
-    this.#proposals.push({ entry, members, change });
+    this.#proposals.push({ leader, entry, members, change });
     return { members: change };
   }
 
@@ -60,7 +65,10 @@ export class Handovers {
     const members = membersOf(config);
     const decided = this.#proposals.filter(({ entry }) => entry.index <= config.index);
     const winner = decided.filter((one) => stepsBetween(one.members, members).length === 0).at(-1);
-    for (const { entry, change } of decided) if (entry.term === winner?.entry.term) change.isCommitted = true;
+    for (const { leader, entry, change } of decided) {
+      // After wiped disks, a term can have had two leaders.
+      if (leader === winner?.leader && entry.term === winner.entry.term) change.isCommitted = true;
+    }
     this.#proposals = this.#proposals.filter((one) => !decided.includes(one));
   }
 

@@ -343,7 +343,9 @@ function expectedKinds(facts: RunFacts): readonly string[] {
 test("all that the timeline and the playback bar draw agrees with Go's facts", { skip: isShort }, async (t) => {
   const [wanted, seed] = [sweepSize(120), firstSeed(0)];
   const command = ["run", "../internal/testkit/storyfacts", "-wide", "-runs", `${wanted}`, "-seed", `${seed}`];
-  const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
+  // In the first, the only server that knows of a retry's commit crashes. In the second, a term has two leaders.
+  const rare = ["9180", "9297"];
+  const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const kinds = new Set<string>();
   const failures = new Map<string, string>();
@@ -362,7 +364,7 @@ test("all that the timeline and the playback bar draw agrees with Go's facts", {
   }
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
   assert.ok(failures.size === 0, [...failures.values()].join("\n"));
-  assert.equal(runs, wanted);
+  assert.equal(runs, wanted + rare.length);
   assert.ok(expected);
   const missing = expected.filter((kind) => !kinds.has(kind));
   if (missing.length > 0) missedTarget(t, `no run shows these: ${missing}`);
