@@ -14,7 +14,18 @@ import (
 	"raftplayground/web/i18n"
 )
 
-var exercises = flag.Int("exercises", sweep.Size(120), "how many exercises of each kind TestProof checks")
+var exercises = flag.Int("exercises", 120, "how many exercises of each kind TestProof checks")
+
+// proofCount is the number on the command line, or else the sweep's share of the default.
+func proofCount() int {
+	count := sweep.Size(*exercises)
+	flag.Visit(func(given *flag.Flag) {
+		if given.Name == "exercises" {
+			count = *exercises
+		}
+	})
+	return count
+}
 
 var english = i18n.For(i18n.English)
 
@@ -46,7 +57,7 @@ func prove(t *testing.T, e *practice.Exercise) {
 
 // The independent checker agrees with every answer, and every witness shows what it claims.
 func TestProof(t *testing.T) {
-	count := *exercises
+	count := proofCount()
 	if testing.Short() {
 		count = 2 * practice.Levels
 	}
