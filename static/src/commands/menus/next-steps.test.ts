@@ -87,6 +87,14 @@ test("the tour leads from a write through a crash and a partition to the course"
   assert.equal(next({ S1, S3 }, [], ...all), "course");
 });
 
+test("once the power is back, a read shows what the servers remember", () => {
+  const servers = names.map((name) => server(name, name === "S2" ? { role: "leader", machine: { x: "1" } } : {}));
+  const afterRestarting = (restarted: readonly string[]): string | undefined =>
+    suggested({ seen: ["write", "crashLeader", "restart"], lines: [{ kind: "restart", servers: restarted } as Line] }, state({ founders: names, servers }));
+  assert.equal(afterRestarting(names), "read");
+  assert.equal(afterRestarting(["S1"]), "split");
+});
+
 test("under a leader it can be crashed, a value written and the network split so that the leader is in the smaller part", () => {
   const servers = names.map((name) => server(name, { role: name === "S2" ? "leader" : "follower" }));
   const split = nextSteps(acting({ state: state({ founders: names, servers }) })).at(-1);
