@@ -292,7 +292,8 @@ func TestTheLossOfOneStream(t *testing.T) {
 		damage(harm, "playground-records")
 		witness.wantWaiting(page)
 		wantDataFailure(t, "NATS has lost data", backup...)
-		runData(t, restore, "Restored: 2 records")
+		// The cluster counts as restored too if the replica has just stored its position, so the total varies.
+		runData(t, restore, "2 records.", "Assignments brought back: 1.")
 		witness.wantRecovery(page)
 	}
 	if got := witness.text("/s/" + made.ID + "/scenario"); !strings.Contains(got, `"saved"`) {
