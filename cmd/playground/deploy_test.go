@@ -188,7 +188,9 @@ func TestContainerExamplesOfferMetricsWithoutPublishingThem(t *testing.T) {
 	for _, name := range []string{"compose.yaml", "compose-cluster.yaml", "kubernetes.yaml", "kubernetes-cluster.yaml"} {
 		text := deployed(t, name)
 		var first object
-		must(t, yaml.Unmarshal([]byte(optional.ReplaceAllString(text, "$1$2")), &first))
+		if err := yaml.Unmarshal([]byte(optional.ReplaceAllString(text, "$1$2")), &first); err != nil {
+			t.Fatal(err)
+		}
 		address := cmp.Or(
 			in(first, "services", "playground", "environment", "PLAYGROUND_OPS_ADDR"),
 			in(first, "services", "playground1", "environment", "PLAYGROUND_OPS_ADDR"))
