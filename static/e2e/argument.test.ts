@@ -121,12 +121,16 @@ test("S2 sees the same whether the others crashed or elected a new leader withou
     const session = await after(program, ...faults);
     const v = await visit(session.url, phone);
     await v.page.locator("pg-stored .log-table").waitFor();
+    // The card offers other moves in the two runs, and the ring takes the height that it leaves.
+    await v.page.locator(".bench > .card").evaluate((card) => card.style.setProperty("height", "200px"));
     await v.choose("S2", "ui.viewpoint.enter");
     const [ring, table] = [v.page.locator("svg.viewpoint"), v.page.locator("pg-stored")];
     await table
       .getByText(words("ui.viewpoint.confirmed", { index: "2" }))
       .nth(3)
       .waitFor();
+    await v.page.mouse.move(0, 0);
+    await ring.locator("[data-linked]").waitFor({ state: "detached" });
     assert.equal(await table.locator("tr:has(.log-entry)").count(), 1);
     assert.deepEqual(await illegibleText(v.page, ".cluster-picture"), []);
     pictures.push(`${await ring.innerHTML()}${await table.innerText()}`.replace(/<!--.*?-->/g, ""));
