@@ -1,1 +1,1 @@
-import{Ld as r,Rd as a,Sd as t}from"./chunk-NDD62R5B.js";await a();t(r());
+import{Ld as r,Rd as a,Sd as t}from"./chunk-QN755BP3.js";await a();t(r());
