@@ -49,8 +49,13 @@ function named({ servers }: State, name: string): Server {
   return servers.find(({ server }) => server === name) as Server;
 }
 
-function checkOverlap({ entry, stored, voted, leader, all }: Overlap, { state, received }: Moment, run: Run): void {
-  const term = named(state, leader).currentTerm;
+function checkOverlap({ at, entry, stored, voted, leader, all }: Overlap, { state, received }: Moment, run: Run): void {
+  // A leader adopts a higher term a few events before it steps down, so the state can't tell which term it won.
+  const win = run.events.find(
+    (one) => one.kind === "role" && one.to === "leader" && one.server === leader && one.at === at,
+  );
+  assert.ok(win?.kind === "role");
+  const { term } = win;
   for (const voter of voted.filter((name) => name !== leader)) {
     const replies = received.filter((one) => one.type === "RequestVoteReply" && one.from === voter);
     assert.ok(replies.some((one) => one.to === leader && one.term === term && one.voteGranted));

@@ -90,10 +90,14 @@ export function markConditions(facts: RunFacts, at: Micros, server?: string): Re
   };
 }
 
-/** The entries with the write that a server has stored up to an instant. */
+/** The entries with the write that a server has stored up to an instant, on the disk that it has then. */
 function copiesOn(facts: RunFacts, write: WriteFacts, server: string | undefined, at: Micros): readonly Entry[] {
+  const wipes = facts.actions().filter((one) => one.do === "wipe" && one["server"] === server && one.at <= at);
+  const wipedAt = wipes.at(-1)?.at ?? 0;
   const accepted = [...facts.events("accept", { server, granted: true }), ...facts.events("chosen", { server })];
-  const stored = [...facts.events("append", { server }), ...accepted].filter((one) => one.at <= at);
+  const stored = [...facts.events("append", { server }), ...accepted].filter(
+    (one) => wipedAt <= one.at && one.at <= at,
+  );
   return stored.flatMap(({ entries = [] }) => entries).filter((entry) => carries(entry, write));
 }
 
