@@ -145,7 +145,7 @@ function checkNothingIsMissing(facts: RunFacts, made: Picture, x: (at: number) =
 }
 
 /** Whatever the zoom leaves out, the chart has a name for it. */
-function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
+function checkNames(facts: RunFacts, chart: Chart, past: Past, report: Report): void {
   const named: { at: number; text: string; isOnTop: boolean }[] = [];
   chart.marks.visit(0, Infinity, (mark) => {
     const [text = ""] = markWordings(mark, writer.words).texts;
@@ -159,9 +159,14 @@ function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
     );
     return action.do === "joint" && hasThoseMembers;
   };
+  // The page forgets the oldest events of a long run.
+  const hasForgotten = past.firstSeq > (facts.run.events[0]?.seq ?? Infinity);
+  const isRemembered = ({ at }: { at: number }): boolean => !hasForgotten || at > past.first;
   const once = (kind: string, verbs: RegExp, words: RegExp): void => {
-    const actions = facts.actions().filter((action) => verbs.test(action.do) && !changesNothing(action));
-    const names = named.filter(({ text }) => words.test(text));
+    const actions = facts
+      .actions()
+      .filter((action) => verbs.test(action.do) && !changesNothing(action) && isRemembered(action));
+    const names = named.filter((name) => words.test(name.text) && isRemembered(name));
     const isSame = String(actions.map(({ at }) => at)) === String(names.map(({ at }) => at));
     const holds = isSame && names.every(({ isOnTop }) => isOnTop);
     if (actions.length + names.length > 0) report(`${kind} is named once`, holds, JSON.stringify({ actions, names }));
@@ -298,7 +303,7 @@ function check(run: Run, report: Report): void {
     const end = chart.folds.axis(facts.now.at).position(facts.now.at);
     if (end === 0) continue;
     look("folded", 0, 1.2 * end, 1200);
-    checkNames(facts, chart, report);
+    checkNames(facts, chart, past, report);
     checkBar(facts, summary, (kind, holds, what) => report(kind, holds, `${what}, known until ${facts.now.at}`));
     checkRows(facts, summary, report);
     if (share < 1) continue;
