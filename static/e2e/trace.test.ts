@@ -33,7 +33,7 @@ test("a trace dropped on a session's page opens at the first fall, and is sent t
   v.page.on("request", (request) => request.method() !== "GET" && sent.push(request.url()));
   await drop(v.page, "mine.ndjson", await readFile(broken, "utf8"));
   await v.page.waitForURL(/\/trace$/);
-  await v.page.locator('pg-ring [data-server="n3"][data-selected]').waitFor();
+  await v.page.locator('[data-finding="shown"] pg-ring [data-server="n3"][data-selected]').waitFor();
   assert.equal(await v.page.locator(":is(.panel, pg-violation, pg-narration):visible").count(), 0, "one card states the fault");
   const found = v.page.locator("#findings .found button").first();
   assert.match(await found.innerText(), /155 ms/);
