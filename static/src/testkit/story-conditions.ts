@@ -171,9 +171,17 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const loadEnded = (): Write[] =>
     since(began, "return", { workload: true }).map(({ id }) => now.writes?.[id - 1] as Write);
   const hasFailed = ({ outcome }: Write): boolean => outcome === "unknown" || outcome === "expired";
+  /** A log of the same length misses entries too, if it ends with a conflicting one. */
+  const missesEntries = (one: Server | undefined, then: Moment): boolean =>
+    one !== undefined && then.servers.some(({ Last, LastTerm }) => Last > one.Last || LastTerm > one.LastTerm);
   const lackedAtWin = (): string => {
     const then = run.moments.find(({ seq }) => seq >= (wonSince().at(-1)?.seq ?? Infinity));
-    const lacks = ({ Name }: Server): boolean => !writes(({ Holders }) => Holders.includes(Name), then);
+    // A Multi-Paxos leader fills its log at the instant at which it wins.
+    const earlier = then && run.moments[run.moments.indexOf(then) - 1];
+    const lacks = ({ Name }: Server): boolean => {
+      const fillsLog = run.start.algorithm !== undefined && Name === wonSince().at(-1)?.server;
+      return !writes(({ Holders }) => Holders.includes(Name), fillsLog ? earlier : then);
+    };
     return String(then?.servers.filter((one) => one.Up && !one.Frozen && lacks(one)).map(({ Name }) => Name));
   };
 
@@ -487,9 +495,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ),
     behind: () => works() && server.Commit < leader.Commit,
     caughtUp: () =>
-      each(({ Name }) =>
-        ever((then) => then.servers.some(({ Last }) => Last > (named(Name, then)?.Last ?? Infinity))),
-      ) &&
+      each(({ Name }) => ever((then) => missesEntries(named(Name, then), then))) &&
       each(({ Name, Last }) =>
         chapter.some((then) => then.leader && Last >= named(then.leader, then).Commit && named(Name, then)),
       ),

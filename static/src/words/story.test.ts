@@ -230,8 +230,11 @@ test("every statement of the card agrees with Go's facts, however the moment is 
   // CI runs all of these, because a smaller sample misses some texts.
   const randomRuns = 60;
   const command = ["run", "../internal/testkit/storyfacts", "-runs", String(randomRuns), "-seed", String(firstSeed(0))];
-  // The leader compacts its log while a wiped follower lacks entries.
-  const rare = ["89622204"];
+  const rare = [
+    "89622204", // the leader compacts its log while a wiped follower lacks entries
+    "37531883", // a Multi-Paxos leader gets a chosen write only from the promises
+    "80305623", // a follower catches up by replacing its last entry
+  ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const [kinds, failures] = [new Set<string>(), new Map<string, string>()];

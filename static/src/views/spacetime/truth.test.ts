@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import test from "node:test";
 
 import { overwrittenSince } from "../../run/losses";
-import { Past, type Recorded } from "../../run/past";
+import { eventsKept, Past, type Recorded } from "../../run/past";
 import { faultLabels, faultsIn, hasEnded, leaderLabels, requestLabels } from "../../testkit/bar-conditions";
 import { checkLayout, frameOf } from "../../testkit/bar-layout";
 import {
@@ -145,7 +145,7 @@ function checkNothingIsMissing(facts: RunFacts, made: Picture, x: (at: number) =
 }
 
 /** Whatever the zoom leaves out, the chart has a name for it. */
-function checkNames(facts: RunFacts, chart: Chart, past: Past, report: Report): void {
+function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
   const named: { at: number; text: string; isOnTop: boolean }[] = [];
   chart.marks.visit(0, Infinity, (mark) => {
     const [text = ""] = markWordings(mark, writer.words).texts;
@@ -159,14 +159,9 @@ function checkNames(facts: RunFacts, chart: Chart, past: Past, report: Report): 
     );
     return action.do === "joint" && hasThoseMembers;
   };
-  // The page forgets the oldest events of a long run.
-  const hasForgotten = past.firstSeq > (facts.run.events[0]?.seq ?? Infinity);
-  const isRemembered = ({ at }: { at: number }): boolean => !hasForgotten || at > past.first;
   const once = (kind: string, verbs: RegExp, words: RegExp): void => {
-    const actions = facts
-      .actions()
-      .filter((action) => verbs.test(action.do) && !changesNothing(action) && isRemembered(action));
-    const names = named.filter((name) => words.test(name.text) && isRemembered(name));
+    const actions = facts.actions().filter((action) => verbs.test(action.do) && !changesNothing(action));
+    const names = named.filter((name) => words.test(name.text));
     const isSame = String(actions.map(({ at }) => at)) === String(names.map(({ at }) => at));
     const holds = isSame && names.every(({ isOnTop }) => isOnTop);
     if (actions.length + names.length > 0) report(`${kind} is named once`, holds, JSON.stringify({ actions, names }));
@@ -288,7 +283,8 @@ function checkTable(facts: RunFacts, past: Past, report: Report): void {
 /** Looks at a run at its end, and at a random one also twice on its way. The chart grows in between, as on a page. */
 function check(run: Run, report: Report): void {
   const past = new Past(run.start, (run.events[0]?.seq ?? 1) - 1);
-  const ends = run.moments.filter(({ at }, i) => run.moments[i + 1]?.at !== at);
+  // The conditions expect the whole past, so a run with a storm of messages ends before the page would forget its start.
+  const ends = run.moments.filter(({ at, seq }, i) => run.moments[i + 1]?.at !== at && seq <= eventsKept);
   const isRandom = run.name.startsWith("seed");
   const summary = new Summary();
   for (const share of isRandom ? [0.4, 0.7, 1] : [1]) {
@@ -303,7 +299,7 @@ function check(run: Run, report: Report): void {
     const end = chart.folds.axis(facts.now.at).position(facts.now.at);
     if (end === 0) continue;
     look("folded", 0, 1.2 * end, 1200);
-    checkNames(facts, chart, past, report);
+    checkNames(facts, chart, report);
     checkBar(facts, summary, (kind, holds, what) => report(kind, holds, `${what}, known until ${facts.now.at}`));
     checkRows(facts, summary, report);
     if (share < 1) continue;
