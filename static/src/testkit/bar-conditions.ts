@@ -66,9 +66,10 @@ export function faultLabels(facts: RunFacts, stretch: Stretch): Record<string, L
       2 * (Voters ?? []).filter((name) => others.includes(name)).length > (Voters ?? []).length;
     // While a change is on its way, the servers disagree about who votes. A working leader's view is the one that counts.
     const leader = serverIn(then, then.leader);
-    // Go reports no voters for a server that is down.
-    const isUnknown = then.servers.every(({ Voters }) => !Voters);
-    return isApart && isWhole && (leader ? hasMajority(leader) : isUnknown || then.servers.some(hasMajority));
+    // Go reports no voters for a server that is down, so each server is taken as it was when it last ran.
+    const earlier = facts.instants.filter(({ at }) => at <= then.at).flatMap(({ servers }) => servers);
+    const lastUp = then.servers.flatMap(({ Name }) => earlier.filter((one) => one.Name === Name && one.Up).slice(-1));
+    return isApart && isWhole && (leader ? hasMajority(leader) : lastUp.some(hasMajority));
   };
   return {
     down: {

@@ -347,7 +347,9 @@ function isMemberChange(facts: RunFacts, at: Micros, steps: readonly string[], i
     const isStep = (step: string): boolean =>
       (step.match(/S\d/g) ?? []).every((name) => moves[step.replace(/^.*S\d /, "")]?.test(move(name)));
     // After wiped disks, another entry can have the same index and term.
-    const isApplied = facts.happened("apply", { index: entry.index, term: entry.term, type: "config" });
+    const isApplied = facts
+      .events("apply", { index: entry.index, term: entry.term, type: "config" })
+      .some((applied) => applied.seq > seq && JSON.stringify(applied.data) === JSON.stringify(entry.data));
     const isFinal = ({ index, data }: { index: number; data?: { votersOutgoing?: unknown } | undefined }): boolean =>
       index > entry.index && data?.votersOutgoing === undefined;
     const isLeft = votersOutgoing === undefined || facts.events("apply", { type: "config" }).some(isFinal);

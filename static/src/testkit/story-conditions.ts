@@ -154,6 +154,18 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     writes((one) =>
       traffic(one, "ClientReply").some(({ message }) => message.from === claim.server && message.outcome === outcome),
     );
+  /** Whether the server has received a request, and not answered it since. */
+  const isLeftUnanswered = (): boolean =>
+    writes((one) => {
+      const tries = traffic(one, "ClientRequest").filter(({ message }) => message.to === claim.server);
+      const arrival = since(0, "delivered", { to: claim.server })
+        .filter((delivery) => tries.some(({ message }) => message.id === delivery.message))
+        .at(-1);
+      const answers = traffic(one, "ClientReply").filter(
+        ({ message }) => message.from === claim.server && message.outcome === "ok",
+      );
+      return arrival !== undefined && answers.every(({ seq }) => seq < arrival.seq);
+    });
   const isProven = (reason: string | undefined): boolean =>
     writes(({ invoked }) =>
       since(0, "readProven", { server: claim.leader ?? claim.server, reason }).some(({ at }) => at >= invoked),
@@ -410,7 +422,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       since(began, "transfer", { reason: "started", peer: claim.server }).length > 0 &&
       claim.server !== claim.leader &&
       String(wonSince().map((won) => won.server)) === claim.leader,
-    readBlocked: () => wasAsked() && server.Role === "leader" && !server.Reach.Reached && !replied("ok"),
+    readBlocked: () => isLeftUnanswered() && server.Role === "leader" && !server.Reach.Reached,
     readConfirmed: () =>
       reads() &&
       replied("ok") &&

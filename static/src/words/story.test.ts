@@ -45,8 +45,11 @@ function textOf(story: ToldStory): string {
   return [title, ...texts, ...(tally ? [tally] : [])].join(" / ");
 }
 
-/** An editorial rule: a caption that leaves the sentence out for lack of room is still true. */
-const keepsStepDown = "a shortened caption keeps that a removed leader stepped down";
+/** A text that breaks one of these rules is still true: a caption can lack room, and two requests can read the same. */
+const editorial = {
+  keepsStepDown: "a shortened caption keeps that a removed leader stepped down",
+  noRepeat: "no sentence appears twice",
+};
 
 /** Plays a run, and calls `report` for each thing that it checks. Returns the last card. */
 function check(run: Run, report: (kind: string, holds: unknown, where: () => string) => void): ToldStory {
@@ -163,7 +166,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         );
         // Other actions and requests can fill a caption, whose length is limited.
         const isAlone = earlier.filter(({ isDeed, requests }) => isDeed || requests).length === 1;
-        if (isAlone) report(keepsStepDown, caption.includes(steppedDown), () => `${where()}: ${caption}`);
+        if (isAlone) report(editorial.keepsStepDown, caption.includes(steppedDown), () => `${where()}: ${caption}`);
       }
       const { role } = line;
       if (role && !earlier.some((one) => one.role === role))
@@ -180,7 +183,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
     }
     if (story === previous) continue;
     const texts = story.lines.map(({ text }) => text);
-    report("no sentence appears twice", new Set(texts).size === texts.length, where);
+    report(editorial.noRepeat, new Set(texts).size === texts.length, where);
     report("a story has a point", story.lines.length === 0 || story.point, where);
     const foreign = run.start.algorithm
       ? /[{}]|ui\.|\b(terms?|votes?|commit\w*)\b|任期|提交/
@@ -234,6 +237,8 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     "89622204", // the leader compacts its log while a wiped follower lacks entries
     "37531883", // a Multi-Paxos leader gets a chosen write only from the promises
     "80305623", // a follower catches up by replacing its last entry
+    "30944488", // a read is lost on its way to a leader that is cut off
+    "49961169", // a committed write is deleted everywhere, and its retry is committed at the same index
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
@@ -250,10 +255,9 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     else cards += `${run.name}: ${textOf(last).replaceAll(" / ", "\n  ")}\n\n`;
   }
   t.diagnostic(`${checks} checks of ${kinds.size} kinds in the experiments and ${runs} random runs`);
-  const omission = failures.get(keepsStepDown);
-  failures.delete(keepsStepDown);
-  assert.ok(failures.size === 0, [...failures.values()].join("\n"));
-  if (omission !== undefined) missedTarget(t, omission);
+  const untrue = [...failures].filter(([kind]) => !Object.values(editorial).includes(kind));
+  assert.ok(untrue.length === 0, untrue.map(([, message]) => message).join("\n"));
+  for (const message of failures.values()) missedTarget(t, message);
   assert.equal(runs, randomRuns + rare.length);
   const texts = Object.keys({ ...en, ...enPaxos }).flatMap(conditionOf);
   const unchecked = texts.filter((kind) => !kinds.has(kind) && ![...labels, ...wordings].includes(kind));

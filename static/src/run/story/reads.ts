@@ -7,6 +7,7 @@ import { newest } from "./requests";
 
 export function followReads(plot: Plot, { event, after }: Step): Plot {
   if (event.kind === "readProven") return prove(plot, event);
+  if (event.kind === "delivered" && event.type === "ClientRequest") return arrive(plot, event);
   if (event.kind !== "retry" && event.kind !== "return") return plot;
   const read = plot.requests.find(({ id, op }) => id === event.id && op === "read");
   if (read === undefined) return plot;
@@ -14,9 +15,17 @@ export function followReads(plot: Plot, { event, after }: Step): Plot {
   const asked = serverOf(after, read.sentTo);
   const isCutOff = asked?.role === "leader" && asked.status === "up" && !reach(after, asked).reached;
   const mustCheck = read.level !== "stale" && !read.proof && !after.broken.includes("readConfirmed");
-  return event.reason === "timeout" && isCutOff && mustCheck
+  return event.reason === "timeout" && read.hasArrived && isCutOff && mustCheck
     ? say(plot, { kind: "readBlocked", server: asked.server, requests: [read], event })
     : plot;
+}
+
+/** A client has one request on its way at a time. */
+function arrive(plot: Plot, { from, to }: EventOf<"delivered">): Plot {
+  const read = plot.requests.find(
+    ({ op, client, sentTo, outcome }) => op === "read" && client === from && sentTo === to && !outcome,
+  );
+  return read ? update(plot, read, { hasArrived: true }) : plot;
 }
 
 function prove(plot: Plot, { server, peer = server, reason }: EventOf<"readProven">): Plot {

@@ -139,7 +139,11 @@ function commit(
   leaderTerm: number,
 ): Plot {
   const request = writeIn(plot, entry);
-  if (request === undefined || request.committed) return plot;
+  if (request === undefined) return plot;
+  // With rules off, another attempt can be committed in the place of the first. The write is then no longer lost.
+  if (request.committed?.index === entry.index)
+    return update(plot, request, { committed: { ...request.committed, term: entry.term } });
+  if (request.committed) return plot;
   const [first, ...retries] = request.attempts;
   const isRetry = retries.some(({ index, term }) => index === entry.index && term <= entry.term);
   const next = update(plot, request, {
@@ -177,7 +181,7 @@ function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: 
 function retry(plot: Plot, event: EventOf<"retry">): Plot {
   const request = plot.requests.find(({ id }) => id === event.id);
   if (request === undefined || request.committed || event.reason === "registered") return plot;
-  const next = update(plot, request, { sentTo: event.peer, proof: undefined });
+  const next = update(plot, request, { sentTo: event.peer, hasArrived: false, proof: undefined });
   // Only the story of the request itself, or of the crash that it was lost in, has room for its search for the leader.
   const wasLost = event.reason === "timeout" && plot.lines.some(({ kind }) => kind === "crashLeader");
   const isOwn = request.invoked === plot.acted || wasLost;

@@ -153,8 +153,11 @@ function checkNames(facts: RunFacts, chart: Chart, report: Report): void {
   });
   const changesNothing = (action: Action & { at: number }): boolean => {
     const leaders = facts.after(action.at - 1).servers.filter(({ Role }) => Role === "leader");
+    const asked = leaders.filter(({ Name }) =>
+      facts.happened("append", { at: action.at, server: Name, reason: "leader" }),
+    );
     // A joint change also removes the learners that it doesn't list.
-    const hasThoseMembers = leaders.some(
+    const hasThoseMembers = asked.some(
       ({ Voters, Learners }) => String(Voters) === String(action["servers"]) && !Learners?.length,
     );
     return action.do === "joint" && hasThoseMembers;
@@ -344,8 +347,13 @@ function expectedKinds(facts: RunFacts): readonly string[] {
 test("all that the timeline and the playback bar draw agrees with Go's facts", { skip: isShort }, async (t) => {
   const [wanted, seed] = [sweepSize(120), firstSeed(0)];
   const command = ["run", "../internal/testkit/storyfacts", "-wide", "-runs", `${wanted}`, "-seed", `${seed}`];
-  // In the first, the only server that knows of a retry's commit crashes. In the second, a term has two leaders.
-  const rare = ["9180", "9297"];
+  const rare = [
+    "9180", // the only server that knows of a retry's commit crashes
+    "9297", // a term has two leaders
+    "30944455", // only a crashed server knows the newest voters
+    "30944548", // an old leader already has the members that the new one is asked for
+    "88877076", // after wiped disks, two configurations have the same index and term
+  ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
   const kinds = new Set<string>();
