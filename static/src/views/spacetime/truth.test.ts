@@ -226,7 +226,8 @@ function checkGroups(facts: RunFacts, notes: readonly Piece[], report: Report): 
       notes.flatMap(({ left, names: [name = ""] }) =>
         left === at && words.test(name) ? String(name.match(/S\d/g)) : [],
       );
-    const wasUp = (name: string): boolean => serverIn(facts.after(at - 1), name)?.Up === true;
+    // A server that is added at this instant starts out running.
+    const wasUp = (name: string): boolean => serverIn(facts.after(at - 1), name)?.Up ?? true;
     const bounced = hit("restart").filter((name) => wasUp(name) && serverIn(facts.after(at), name)?.Up);
     const once = (kind: string, servers: readonly string[], words: RegExp): void => {
       if (servers.length > 0) report(`${kind} are one note`, told(words).join(" ") === String(servers), `at ${at}`);
