@@ -100,6 +100,8 @@ test("a long story on a branch leaves the card's point and every button in view"
     // On a phone on its side, a long point scrolls.
     await inView(v.page, height > 340 ? ".card .point" : ".card h2", ".card .more", ".branched button");
     if (width >= 700) await inView(v.page, ".to-tour");
+    const moves = (await v.page.locator(".moves").boundingBox()) ?? assert.fail();
+    assert.ok(height > 340 || moves.height < 100, `the moves take more than two rows at ${size}`);
   }
   await v.page.setViewportSize({ width: 1280, height: 551 });
   await v.page.locator(".unfold").click();
