@@ -54,6 +54,7 @@ test("pages stay within their limits, and survive the failure of a script", asyn
     const total = sizes.reduce((sum, { responseBodySize }) => sum + responseBodySize / 1000, 0);
     assert.ok(made.length <= requests && total <= kilobytes, `${path}: ${made.length} requests, ${total} KB`);
     const scripts = made.map((request) => request.url()).filter((url) => url.endsWith(".js"));
+    assert.ok(!scripts.some((url) => url.endsWith("/request.js")), `${path} loads the drawing of requests`);
     // By position, because the URLs have a port and hashes that vary.
     for (const i of sample(Object.keys(scripts), 2, path)) {
       const script = scripts.sort()[Number(i)];

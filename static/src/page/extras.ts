@@ -12,7 +12,8 @@ export class Extras {
   readonly #loop: RenderLoop;
   readonly #failed: () => void;
   readonly #loaded = new Set<string>();
-  #neededPanels = false;
+  /** The files that the last model needed. One that has failed is tried again only when it's needed anew. */
+  #needed: readonly string[] = [];
   /** The class that this page belongs to. */
   room: Room | undefined;
 
@@ -23,23 +24,29 @@ export class Extras {
 
   /** Fetches the panels and dialogs before anybody asks. A failure is reported only once they are needed. */
   prefetch(): void {
-    const load = (): void => void this.#load("panels.js").catch(() => undefined);
+    const load = (): void => this.#prefetch("panels.js");
     if (typeof requestIdleCallback === "function") requestIdleCallback(load, { timeout: 1000 });
     else setTimeout(load);
   }
 
-  /** Fetches the panels at once if a model shows one of them, one of their banners, or a lesson's requests. */
-  follow({ panels, scene, state: { manual, workload, broken, violations } }: Model): void {
-    if (this.#loaded.has("panels.js")) return;
-    const isOpen =
-      panels.length > 0 || scene?.requests !== undefined || document.querySelector("pg-table:not([hidden])") !== null;
-    const needs = isOpen || manual === true || workload !== undefined || broken.length + violations.length > 0;
-    if (needs && !this.#neededPanels) void this.#need("panels.js");
-    this.#neededPanels = needs;
+  /** Fetches at once what a model shows: a panel, one of the panels' banners, or a request. */
+  follow({ panels, scene, selectedMessage, state: { manual, workload, broken, violations } }: Model): void {
+    const needed: string[] = [];
+    if (!this.#loaded.has("panels.js")) {
+      const isOpen = panels.length > 0 || document.querySelector("pg-table:not([hidden])") !== null;
+      const hasBanner = manual === true || workload !== undefined || broken.length + violations.length > 0;
+      if (isOpen || hasBanner) needed.push("panels.js");
+    }
+    const showsRequest = scene?.requests !== undefined || selectedMessage !== undefined;
+    if (showsRequest && !this.#loaded.has("request.js")) needed.push("request.js");
+    for (const name of needed.filter((one) => !this.#needed.includes(one))) void this.#need(name);
+    this.#needed = needed;
   }
 
   /** Resolves once a menu, or the given dialog, can open. */
   async prepare(dialog?: Dialog): Promise<void> {
+    // A message's menu leads to Inspect, which should open with its picture.
+    if (dialog === undefined) this.#prefetch("request.js");
     if (dialog && !customElements.get(`pg-${dialog}`)) await this.#need(dialog === "share" ? "share.js" : "panels.js");
   }
 
@@ -50,6 +57,10 @@ export class Extras {
     this.room = classroom.told(this.room, frame);
     if (isFirst) this.#loop.now();
     this.#loop.wake();
+  }
+
+  #prefetch(name: string): void {
+    this.#load(name).catch(() => undefined);
   }
 
   async #need(name: string): Promise<void> {

@@ -1,5 +1,5 @@
-// The chunk that all scripts in src/bundles import. It includes whatever the later ones (panels, share and class) have in
-// common with another, so that each of those is a single file, which can be retried.
+// The chunk that all scripts in src/bundles import. It includes whatever the later ones (panels, request, share and class)
+// have in common with another, so that each of those is a single file, which can be retried.
 
 import "lit-html/directives/keyed.js";
 import "lit-html/directives/live.js";
@@ -9,6 +9,7 @@ import "../browser/clipboard";
 import "../browser/download";
 import "../class/figures";
 import "../lesson/presenter";
+import "../run/message-fate";
 import "../views/dialogs/fields";
 import "../views/share/links";
 import "../views/share/reach";

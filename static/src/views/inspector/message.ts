@@ -9,7 +9,8 @@ import type { Entry, Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
-import { inspectedRequest, type Picture, requestPicture } from "../request/in-inspect";
+import { requestDrawings } from "../request/drawings";
+import type { Picture } from "../request/in-inspect";
 import { bare } from "../shared/button";
 import { closeIcon } from "../shared/icons";
 import { View } from "../view";
@@ -31,7 +32,7 @@ export class MessageFacts extends View {
     const { message, fate } = this.#found ?? {};
     // Until it arrives, a request is drawn above its receiver's current log.
     const receiver = fate?.kind === "arrived" ? undefined : state.servers.find(({ server }) => server === message?.to);
-    return [words, selectedMessage, this.#found, ahead, receiver, scene, viewpoint, innerWidth];
+    return [words, selectedMessage, this.#found, ahead, receiver, scene, viewpoint, innerWidth, requestDrawings.inInspect];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
@@ -39,8 +40,7 @@ export class MessageFacts extends View {
     if (id === undefined) return nothing;
     const { t } = words;
     const found = this.#found;
-    const request = found && inspectedRequest(found, model);
-    const picture = request && requestPicture(request, model, this.clientWidth);
+    const picture = found && requestDrawings.inInspect?.(found, model, this.clientWidth);
     return html`
       <section class="message" aria-label=${t("ui.message")} data-testid="message">
         <div class="head">

@@ -9,12 +9,12 @@ import { isAboutLogs } from "../../commands/tour/script";
 import type { Arrangement } from "../arrangement/arrange";
 import type { Model } from "../model";
 import { logTable } from "../picture/log";
+import { requestDrawings } from "../request/drawings";
 import type { Size } from "../ring/geometry";
 import { widthOfAll } from "./columns";
 import { type Fit, lowestTarget, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
 import { enlarged, type Layout, layOut, roomsFor } from "./layout";
-import { requestRow } from "./request-room";
 import { sheetOf } from "./sheet";
 import { fill } from "./slot";
 import { hasTable, type Subject, subjectOf } from "./subject";
@@ -74,7 +74,7 @@ export class Stored extends TableView {
   protected override inputs(model: Model): readonly unknown[] {
     return [
       this.isMain,
-      requestRow.draw,
+      requestDrawings.inLesson,
       model.tour,
       model.arrangement,
       document.documentElement.dataset["type"],

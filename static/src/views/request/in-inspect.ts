@@ -32,6 +32,11 @@ const narrowestColumn = 40;
 const widestColumn = 80;
 
 /** Undefined if a message keeps the plain list of its fields. */
+export function inspectedPicture(found: Found, model: Model, width: number): Picture | undefined {
+  const request = inspectedRequest(found, model);
+  return request && requestPicture(request, model, width);
+}
+
 export function inspectedRequest({ message, fate }: Found, model: Model): Request | undefined {
   if (!mayCompareLogs(model) || fate.kind === "lost" || fate.kind === "unsent") return undefined;
   const isTrace = model.only !== undefined;

@@ -1,0 +1,10 @@
+// Draws a request above its receiver's log. It loads when a lesson shows one, or when a message may be inspected.
+
+import "../page/shared";
+
+import { requestDrawings } from "../views/request/drawings";
+import { inspectedPicture } from "../views/request/in-inspect";
+import { withLessonRequest } from "../views/request/in-lesson";
+
+requestDrawings.inLesson = withLessonRequest;
+requestDrawings.inInspect = inspectedPicture;
