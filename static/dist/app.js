@@ -1,1 +1,1 @@
-import{Ld as r,Rd as a,Sd as t}from"./chunk-QN755BP3.js";await a();t(r());
+import{Nd as r,Td as a,Ud as t}from"./chunk-DXXFA6UL.js";await a();t(r());
