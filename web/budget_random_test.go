@@ -276,9 +276,10 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 		})
 	}
 	for name, rare := range map[string]struct{ kind, seed int }{ // kind is an index of visitors
-		"thousands of partitions":                       {0, 46915835},
-		"a Multi-Paxos leader proposes thousands again": {0, 38106893},
-		"a story with many chapters and many keys":      {2, 10120367},
+		"thousands of partitions":                             {0, 46915835},
+		"a Multi-Paxos leader proposes thousands again":       {0, 38106893},
+		"advice changes options after a start with many keys": {0, 55440538},
+		"a story with many chapters and many keys":            {2, 10120367},
 	} {
 		t.Run(name, func(t *testing.T) {
 			site := homework{site: newSite(t, limits, Options{Lessons: library})}

@@ -3,7 +3,6 @@ package sim
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"raftplayground/raft"
@@ -204,10 +203,8 @@ func (s *SnapshotStart) validate(cfg *Config, currentTerm raft.Term, servers int
 	if err := validateConf(&s.Conf, servers); err != nil {
 		return fmt.Errorf("config: %w", err)
 	}
-	for _, key := range slices.Sorted(maps.Keys(s.Values)) {
-		if err := validateTexts(key, s.Values[key]); err != nil {
-			return fmt.Errorf("machine: %w", err)
-		}
+	if err := validateValues(s.Values); err != nil {
+		return fmt.Errorf("machine: %w", err)
 	}
 	for i, session := range s.Sessions {
 		if err := s.validateClient(session, cfg); err != nil {
@@ -218,6 +215,19 @@ func (s *SnapshotStart) validate(cfg *Config, currentTerm raft.Term, servers int
 		}
 	}
 	return nil
+}
+
+// validateValues returns the error of the first invalid key in sorted order. It doesn't sort them all, because each change of
+// an option validates the start again.
+func validateValues(values map[string]string) (first error) {
+	var firstKey string
+	for key, value := range values {
+		err := validateTexts(key, value)
+		if err != nil && (first == nil || key < firstKey) {
+			first, firstKey = err, key
+		}
+	}
+	return first
 }
 
 func (s *SnapshotStart) validateClient(session kv.Session, cfg *Config) error {
