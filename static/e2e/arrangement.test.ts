@@ -49,6 +49,7 @@ test("a panel opens without moving the card or the ring, and its main content is
   await page.getByTestId("operations").scrollIntoViewIfNeeded();
   const intent = { kind: "selectMessage", message: sent.id };
   await page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
+  await page.locator(".request-picture").waitFor();
   assert.deepEqual(await hidden(page, "pg-message dd"), []);
 
   // In a tall window, the card is shorter than the panels.

@@ -147,7 +147,7 @@ test("on a small laptop, manual mode leaves room for the ring, nextIndex and the
   await v.open("state");
   const intent = { kind: "selectMessage", message: sent.id };
   await page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
-  await page.getByTestId("message").waitFor();
+  await page.locator(".request-picture").waitFor();
   await page.locator("pg-inspector .tab-list").getByText(sent.from).click();
   await inView(page, ".peers tr:last-child td");
   assert.match(await page.locator("pg-inspector h2").first().innerText(), /leader · term 1$/);
