@@ -154,6 +154,16 @@ func TestReplayOfARefusedVoteHasNoSuchRefusal(t *testing.T) {
 	})
 }
 
+// Without the workload, the old leader is still in office, but its only peer has moved on to a higher ballot.
+func TestReplayOfAVacancyHasALeaderThatIsFollowed(t *testing.T) {
+	s := newScenario(t, 5, 49477779, 0)
+	s.play(func() {
+		for _, a := range s.ask() {
+			passes(t, s.Run, &a.Answer)
+		}
+	})
+}
+
 // Without the second partition, the first one leaves no majority after the crash. Such a replay has no leader to keep.
 func TestReplayOfALeaderChangeHasALeader(t *testing.T) {
 	s, err := sim.ParseScenario([]byte(`{"version":1,"engine":4,"seed":2573,"servers":5,"until":4920000,"actions":[
