@@ -473,7 +473,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     defeated: () =>
       wasTimedOut(claim.server) &&
       !wonSince().some((won) => won.server === claim.server) &&
-      // It can only win by starting another election.
+      // It can only win by starting another election, after a timeout or for a transfer.
       later.every(
         (then) =>
           named(claim.server, then).Role !== "leader" ||
@@ -481,7 +481,8 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
             (one) =>
               one.seq > began &&
               one.seq <= then.seq &&
-              matches({ kind: "timerFired", timer: "election", reason: "expired", server: claim.server })(one),
+              (matches({ kind: "timerFired", timer: "election", reason: "expired", server: claim.server })(one) ||
+                matches({ kind: "delivered", type: "TimeoutNow", to: claim.server })(one)),
           ),
       ),
     cutOff: () => isOut() && isCutOff(),

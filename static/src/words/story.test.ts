@@ -239,6 +239,7 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     "80305623", // a follower catches up by replacing its last entry
     "30944488", // a read is lost on its way to a leader that is cut off
     "49961169", // a committed write is deleted everywhere, and its retry is committed at the same index
+    "80079562", // a server loses a pre-vote, and then wins by a transfer
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
