@@ -205,7 +205,8 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
   const loaded = storyteller(english, true);
   for (let i = told.length - 1; i >= 0; i -= 7) {
     const seq = run.moments[i]?.seq ?? 0;
-    assert.equal(textOf(loaded(past, seq, past.stateAfter(seq))), textOf(told[i] as ToldStory));
+    const [sought, played] = [textOf(loaded(past, seq, past.stateAfter(seq))), textOf(told[i] as ToldStory)];
+    report("seeking shows the same card", sought === played, () => `${run.name}, event ${seq}: ${sought} | ${played}`);
   }
   // So does the live page after an undo, which rewrites its past.
   const middle = told.length >> 1;
@@ -240,6 +241,7 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     "30944488", // a read is lost on its way to a leader that is cut off
     "49961169", // a committed write is deleted everywhere, and its retry is committed at the same index
     "80079562", // a server loses a pre-vote, and then wins by a transfer
+    "78460293", // the point moves to another line while all lines stay
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
