@@ -24,7 +24,7 @@ func SplitVote(c *sim.Cluster) []raft.NodeID {
 		}
 		inTerm := s.CurrentTerm == term
 		mayVote := func(v raft.NodeID) bool {
-			if inTerm && slices.Contains(status.Granted, v) {
+			if inTerm && slices.Contains(status.Granted, v) || isOnItsWay(c, v, s.Server, term) {
 				return true
 			}
 			if voter := &servers[v-1]; voter.CurrentTerm == term && voter.VotedFor != raft.None {
@@ -39,6 +39,14 @@ func SplitVote(c *sim.Cluster) []raft.NodeID {
 		}
 	}
 	return rivals
+}
+
+// isOnItsWay reports whether a vote is in flight. It still counts if its sender has lost its disk since.
+func isOnItsWay(c *sim.Cluster, voter, candidate raft.NodeID, term raft.Term) bool {
+	return slices.ContainsFunc(c.InFlight(), func(m *sim.Message) bool {
+		vote := &m.Raft
+		return vote.Kind == raft.RequestVoteReply && vote.Success && vote.Term == term && vote.From == voter && vote.To == candidate
+	})
 }
 
 // latestCandidates ignores candidates in a minority, which campaign forever without changing anything.

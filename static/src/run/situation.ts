@@ -33,8 +33,19 @@ export function splitVote(state: State): readonly Server[] {
       (one) =>
         one.currentTerm < term && connected(state, one, rival) && inForce(rival, state).voters.includes(one.server),
     );
+  // A vote on its way still counts, even if its sender has lost its disk since.
+  const isOnItsWay = (voter: Server, rival: Server): boolean =>
+    state.messages.some(
+      (one) =>
+        one.type === "RequestVoteReply" &&
+        one.voteGranted === true &&
+        one.term === term &&
+        one.from === voter.server &&
+        one.to === rival.server,
+    );
   const mayVote = (voter: Server, rival: Server): boolean =>
     (rival.currentTerm === term && rival.votes.includes(voter.server)) ||
+    isOnItsWay(voter, rival) ||
     (voter.currentTerm === term && voter.votedFor !== undefined
       ? voter.votedFor === rival.server
       : voter.status === "up" && (voter === rival || isOpen(state, voter.server, rival.server)));

@@ -242,6 +242,8 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     "49961169", // a committed write is deleted everywhere, and its retry is committed at the same index
     "80079562", // a server loses a pre-vote, and then wins by a transfer
     "78460293", // the point moves to another line while all lines stay
+    "92335294", // a server is wiped while its deciding vote is in flight
+    "63657927", // a server that is still a learner in its own log is removed
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
