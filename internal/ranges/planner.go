@@ -112,7 +112,8 @@ func (w *World) repairs(g *group) bool {
 	healthy, settled := w.servers.healthy(), w.planner.settled(w.now)
 	isAboutTo := g.row.Lost&settled != 0 && healthy&settled&^g.row.Live != 0
 	// A server that fails just after its copy has moved doesn't turn that move into a repair.
-	isReplacing := w.isMoving(g) && ((g.conf.now | settled) &^ healthy).has(g.move.from)
+	hasFailed := ((g.conf.now | settled) &^ healthy).has(g.move.from)
+	isReplacing := w.isMoving(g) && hasFailed && (g.conf.now | g.conf.old).has(g.move.from)
 	return w.reaches(g) && isAboutTo || isReplacing
 }
 
