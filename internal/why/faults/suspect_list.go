@@ -186,10 +186,6 @@ func (l *suspectList) configure(a *sim.Action) {
 	for _, s := range settings {
 		p := place{s.name, server, a.To}
 		if !s.isSetBy(a) {
-			// Latency and jitter both report the longest delay, which either of them can raise.
-			if open := l.open[p]; open != nil && open.Code == "slow" && a.At <= l.until && after.Latency+after.Jitter > open.Longest {
-				open.Span, open.Longest = after.Latency, after.Latency+after.Jitter
-			}
 			continue
 		}
 		code, f := s.describe(a, &before, &after)
@@ -212,5 +208,25 @@ func (l *suspectList) configure(a *sim.Action) {
 		undo := sim.Action{Do: a.Do, Server: a.Server, From: a.From, To: a.To}
 		s.copyFields(&undo, valuesOf(&normal))
 		l.begin(p, code, f, undo).setting = s
+	}
+	if a.Do == sim.DoNetwork && a.At <= l.until {
+		l.raiseDelays()
+	}
+}
+
+// raiseDelays updates the longest delay of each slow link. Latency and jitter both add to it, and a link that has its own value
+// for one of them still follows the cluster in the other.
+func (l *suspectList) raiseDelays() {
+	for p, open := range l.open {
+		if open.Code != "slow" {
+			continue
+		}
+		now := l.cfg
+		if own := l.own[place{sim.DoNetwork, p.server, p.target}]; own != nil {
+			now = changedBy(now, own)
+		}
+		if now.Latency+now.Jitter > open.Longest {
+			open.Span, open.Longest = now.Latency, now.Latency+now.Jitter
+		}
 	}
 }
