@@ -116,6 +116,9 @@ func (r *Run) earnsLargeType(a *answer, card Card) bool {
 	if !strings.Contains(card.Rule, first) {
 		return !strings.Contains(card.Point, "replay")
 	}
+	if a.Replay == nil && a.Lead.Kind == "present" { // the point is a fact that is checked like any other claim
+		return true
+	}
 	explaining := slices.DeleteFunc(slices.Clone(a.Record.Faults), func(c culprit) bool { return !c.Explains })
 	if len(explaining) == 0 {
 		return len(a.Causes) == 1 && card.Step != nil && a.Claims[*card.Step].Kind == "cause"

@@ -164,6 +164,18 @@ func TestReplayOfAVacancyHasALeaderThatIsFollowed(t *testing.T) {
 	})
 }
 
+// A slow link follows the cluster's jitter, and a fact about a wiped disk can be the point without any replay.
+func TestAnswersInRareRuns(t *testing.T) {
+	for _, seed := range []uint64{54638255, 40145551} {
+		s := newScenario(t, 5, seed, 0)
+		s.play(func() {
+			for _, a := range s.ask() {
+				passes(t, s.Run, &a.Answer)
+			}
+		})
+	}
+}
+
 // Without the second partition, the first one leaves no majority after the crash. Such a replay has no leader to keep.
 func TestReplayOfALeaderChangeHasALeader(t *testing.T) {
 	s, err := sim.ParseScenario([]byte(`{"version":1,"engine":4,"seed":2573,"servers":5,"until":4920000,"actions":[
@@ -193,4 +205,19 @@ func TestNetworkSettingsAreBlamedSingly(t *testing.T) {
 			t.Errorf("%s: %v %v\n%s", c.values, report.False, err, text)
 		}
 	}
+}
+
+// Without the clock drift, S1 loses the same entry, but much sooner.
+func TestReplayOfALostEntryDoesNotLoseItSooner(t *testing.T) {
+	s, err := sim.ParseScenario([]byte(`{"version":1,"engine":5,"seed":83739320,"servers":3,"until":2634418,"actions":[
+		{"at":0,"do":"timeout","server":"S1"},{"at":500000,"do":"disk","server":"S1","write":417436},
+		{"at":541081,"do":"read","key":"x"},{"at":920944,"do":"drift","server":"S3","rate":0.9},
+		{"at":1075967,"do":"read","key":"x"},{"at":1345047,"do":"configure","waitForDisk":true},
+		{"at":1500748,"do":"write","key":"x","value":"3"},{"at":1796743,"do":"write","key":"x","value":"4"},
+		{"at":2353099,"do":"read","key":"x"}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, a := answerAtEnd(t, s, why.Query{Question: why.Gone, Server: 1, Index: 3})
+	passes(t, run, &a)
 }

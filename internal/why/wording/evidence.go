@@ -30,7 +30,7 @@ func (r *recorder) markReplayOnly(record *answer.Record) {
 	}
 	var behindEnds []*faults.Suspect
 	for _, i := range r.ended {
-		behindEnds = slices.Concat(behindEnds, cause.CommandBehind(r.View, i), r.outagesBehindEnd(i), r.forcedAfter(i))
+		behindEnds = slices.Concat(behindEnds, cause.CommandBehind(r.View, r.suspects, i), r.outagesBehindEnd(i), r.forcedAfter(i))
 	}
 	isAtWork := func(x *faults.Suspect) bool {
 		isSame := func(other *faults.Suspect) bool { return other.Command == x.Command && other.Code == x.Code }

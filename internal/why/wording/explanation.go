@@ -33,7 +33,7 @@ func (r recorder) markExplanation(record *answer.Record) {
 // behindEnds returns the commands and outages that ended the relevant leaderships, or nothing if any of them ended otherwise.
 func (r *recorder) behindEnds() (all []*faults.Suspect) {
 	for _, i := range r.ended {
-		behind := slices.Concat(cause.CommandBehind(r.View, i), r.outagesBehindEnd(i))
+		behind := slices.Concat(cause.CommandBehind(r.View, r.suspects, i), r.outagesBehindEnd(i))
 		if len(behind) == 0 {
 			return nil
 		}
