@@ -78,7 +78,8 @@ type evaluator struct {
 	env    environment
 	vm     vm.VM
 	rounds int
-	uses   names // used by the expression
+	logs   [sim.MaxServers + 1]decodedLog // by server
+	uses   names                          // used by the expression
 }
 
 var noEvent Event
@@ -91,7 +92,7 @@ func newEvaluator() *evaluator {
 			if !ok {
 				return &Server{}
 			}
-			return serverOf(e.cluster, n, e.uses)
+			return e.server(n)
 		},
 		Leader:    func() string { return leader(e.cluster) },
 		Leaders:   func() []string { return leaders(e.cluster) },
@@ -135,7 +136,7 @@ func (e *evaluator) value(p *predicate, m moment) (any, error) {
 	e.env.Pick, e.env.Servers = m.pick, e.env.Servers[:0]
 	if program.uses.servers {
 		for id := range ids(m.cluster) {
-			e.env.Servers = append(e.env.Servers, serverOf(m.cluster, id, program.uses))
+			e.env.Servers = append(e.env.Servers, e.server(id))
 		}
 	}
 	result, err := e.vm.Run(program.code, &e.env)
@@ -221,11 +222,27 @@ func reaches(c *sim.Cluster, from, to string) bool {
 	return a == b || !cut
 }
 
-func serverOf(c *sim.Cluster, id raft.NodeID, uses names) *Server {
-	status, up := c.StatusOf(id)
+// server is serverOf for the current expression.
+func (e *evaluator) server(id raft.NodeID) *Server {
+	s := serverOf(e.cluster, id, names{members: e.uses.members})
+	if e.uses.log {
+		status, _ := statusOf(e.cluster, id)
+		s.Log = e.logs[id].follow(status.Log)
+	}
+	return s
+}
+
+// statusOf returns a server's status. For a crashed server, it's the state on its disk.
+func statusOf(c *sim.Cluster, id raft.NodeID) (status raft.Status, up bool) {
+	status, up = c.StatusOf(id)
 	if !up {
 		status, _ = c.StatusIfRestarted(id)
 	}
+	return status, up
+}
+
+func serverOf(c *sim.Cluster, id raft.NodeID, uses names) *Server {
+	status, up := statusOf(c, id)
 	s := &Server{
 		ID: id.String(), Up: up, Frozen: c.IsFrozen(id), Role: status.Role.String(), Term: int(status.CurrentTerm),
 		VotedFor: nameOf(status.VotedFor), Leader: nameOf(status.Leader),

@@ -279,10 +279,13 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 		"thousands of partitions":                             {0, 46915835},
 		"a Multi-Paxos leader proposes thousands again":       {0, 38106893},
 		"advice changes options after a start with many keys": {0, 55440538},
+		"many leaderships end among many commands":            {0, 40145474},
+		"a goal reads long logs after each event":             {6, 54638197},
 		"a story with many chapters and many keys":            {2, 10120367},
 	} {
 		t.Run(name, func(t *testing.T) {
 			site := homework{site: newSite(t, limits, Options{Lessons: library})}
+			site.manager.Teach(library)
 			source := rand.NewPCG(uint64(rare.seed), uint64(rare.kind))
 			visitors[rare.kind].visit(&visitor{site, rand.New(source), rare.seed, router, request{}, reached})
 		})
