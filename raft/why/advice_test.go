@@ -187,7 +187,9 @@ func TestAdviceAnswersClient(t *testing.T) {
 			answer, _ := explain(m.c, m.history, o.ID)
 			return answer
 		}
-		hasStoppedWaiting := func(answer why.Answer) bool { return answer.Code == "gaveUp" || answer.Code == "tookEffect" }
+		hasStoppedWaiting := func(answer why.Answer) bool {
+			return slices.Contains([]string{"gaveUp", "open", "late", "tookEffect"}, answer.Code)
+		}
 		a.follow(m, seed, question{ask, hasStoppedWaiting}, 100_000)
 	}
 	a.judge(t, a.asked/3, 1+a.asked/250)

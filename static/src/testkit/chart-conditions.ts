@@ -234,8 +234,16 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
   const marks = markConditions(facts, at, lane);
   const each = (list: string, holds: (one: WriteFacts) => unknown): boolean =>
     list.split(", ").every((text) => facts.requests(text).some((one) => !one.workload && holds(one)));
-  const commits = ({ id }: WriteFacts): unknown =>
-    marks.commit() && facts.after(at).writes?.[id - 1]?.Index && !facts.after(at - 1).writes?.[id - 1]?.Index;
+  // With rules off, a server may have been told earlier that another copy of the write was chosen.
+  const isChosenAgain = (one: WriteFacts): boolean =>
+    !facts.after(at).sound &&
+    facts
+      .events("chosen", { at, server: lane, reason: "counted" })
+      .some(({ entries }) => entries.some((entry) => carries(entry, one)));
+  const commits = (one: WriteFacts): unknown => {
+    const [was, is] = [at - 1, at].map((then) => facts.after(then).writes?.[one.id - 1]?.Index);
+    return marks.commit() && is && (!was || isChosenAgain(one));
+  };
   const overwrites = (one: WriteFacts): boolean =>
     held(facts, one, lane, at) && (one.Fate === "overwritten" || wasLostAfterCommit(facts, one, at));
   const did = (verb: RegExp, fields = {}): boolean => facts.did(at, verb, fields);

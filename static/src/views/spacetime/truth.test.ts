@@ -354,6 +354,8 @@ test("all that the timeline and the playback bar draw agrees with Go's facts", {
     "30944455", // only a crashed server knows the newest voters
     "30944548", // an old leader already has the members that the new one is asked for
     "88877076", // after wiped disks, two configurations have the same index and term
+    "59412720", // a server is added at the instant of a power cut
+    "66856979", // with rules off, Multi-Paxos chooses one write in two slots
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
