@@ -225,6 +225,9 @@ func (n *Node) entriesFrom(from Slot, limit int) []Entry {
 	var all []Entry
 	for s := max(from, 1); s <= Slot(len(n.slots)) && len(all) < limit; s++ {
 		if e := n.slots[s-1].Entry; e.Ballot != 0 {
+			if all == nil {
+				all = make([]Entry, 0, min(limit, len(n.slots)-int(s)+1))
+			}
 			all = append(all, e)
 		}
 	}

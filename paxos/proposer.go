@@ -49,9 +49,7 @@ func (n *Node) prepare(why Reason) {
 	n.become(Preparing, proposer{ballot: b}, None, ReasonCampaign, RuleOwnBallots)
 	n.resetElectionTimer(None)
 	from := n.chosen + 1
-	for _, e := range n.entriesFrom(from, len(n.slots)) {
-		n.recordAccepted(e)
-	}
+	n.proposer.found = n.entriesFrom(from, len(n.slots))
 	for _, to := range n.others() {
 		n.sendDurable(RuleDurablePromise, &Message{Kind: Prepare, To: to, Ballot: b, Slot: from, Why: RuleOwnBallots})
 	}

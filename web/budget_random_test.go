@@ -276,12 +276,13 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 		})
 	}
 	for name, rare := range map[string]struct{ kind, seed int }{ // kind is an index of visitors
-		"thousands of partitions":                             {0, 46915835},
-		"a Multi-Paxos leader proposes thousands again":       {0, 38106893},
-		"advice changes options after a start with many keys": {0, 55440538},
-		"many leaderships end among many commands":            {0, 40145474},
-		"a goal reads long logs after each event":             {6, 54638197},
-		"a story with many chapters and many keys":            {2, 10120367},
+		"thousands of partitions":                              {0, 46915835},
+		"a Multi-Paxos leader proposes thousands again":        {0, 38106893},
+		"advice changes options after a start with many keys":  {0, 55440538},
+		"many leaderships end among many commands":             {0, 40145474},
+		"a goal reads long logs after each event":              {6, 54638197},
+		"Multi-Paxos prepares again and again with a long log": {9, 85627559},
+		"a story with many chapters and many keys":             {2, 10120367},
 	} {
 		t.Run(name, func(t *testing.T) {
 			site := homework{site: newSite(t, limits, Options{Lessons: library})}
