@@ -164,10 +164,13 @@ func TestReplayOfAVacancyHasALeaderThatIsFollowed(t *testing.T) {
 	})
 }
 
-// A slow link follows the cluster's jitter, and a fact about a wiped disk can be the point without any replay.
 func TestAnswersInRareRuns(t *testing.T) {
-	for _, seed := range []uint64{54638255, 40145551} {
-		s := newScenario(t, 5, seed, 0)
+	for seed, presets := range map[uint64][]systems.System{
+		54638255: nil,           // a slow link follows the cluster's jitter
+		40145551: nil,           // a fact about a wiped disk is the point, without any replay
+		85627648: systems.All(), // after the advice, only a frozen leader is left during an election
+	} {
+		s := newScenario(t, 5, seed, 0, presets...)
 		s.play(func() {
 			for _, a := range s.ask() {
 				passes(t, s.Run, &a.Answer)

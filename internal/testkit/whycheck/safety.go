@@ -80,8 +80,14 @@ func (r *Run) violations(commands []command, delay, span raft.Micros) (found []s
 		c.RunUntil(r.Now() + delay + raft.Micros(i)*delay/8)
 		_ = give(c, cmd) // follow reports refusals
 	}
-	c.RunUntil(r.Now() + delay + span)
-	if !forced && r.dooms(c) {
+	// Leaders may take turns if nothing is done, so that the last one has the entry only by luck.
+	end, isDoomed := r.Now()+delay+span, false
+	for len(commands) == 0 && !isDoomed && c.Now() < end {
+		c.RunUntil(min(c.Now()+r.Settings().ElectionTimeout[0], end))
+		isDoomed = r.dooms(c)
+	}
+	c.RunUntil(end)
+	if !forced && (isDoomed || r.dooms(c)) {
 		found = append(found, "leaderCompleteness")
 	}
 	first, split := map[raft.Index]*raft.Entry{}, map[raft.Index]bool{}
@@ -115,6 +121,12 @@ func (r *Run) dooms(later *sim.Cluster) bool {
 	}
 	if r.paxos || leader.ServerState == nil {
 		return false
+	}
+	// An old leader that is frozen or cut off may be the only one left during an election.
+	if int(leader.Server) <= r.Count() {
+		if was := now.server(leader.Server); was.leads() && was.CurrentTerm == leader.CurrentTerm {
+			return false
+		}
 	}
 	var newest *facts
 	allLost := now.none(func(s server) bool { return s.last() > 0 })

@@ -69,7 +69,10 @@ export function faultLabels(facts: RunFacts, stretch: Stretch): Record<string, L
     // Go reports no voters for a server that is down, so each server is taken as it was when it last ran.
     const earlier = facts.instants.filter(({ at }) => at <= then.at).flatMap(({ servers }) => servers);
     const lastUp = then.servers.flatMap(({ Name }) => earlier.filter((one) => one.Name === Name && one.Up).slice(-1));
-    return isApart && isWhole && (leader ? hasMajority(leader) : lastUp.some(hasMajority));
+    // A wiped server goes by the first configuration again.
+    const first = facts.instants[0]?.servers ?? [];
+    const wiped = first.filter(({ Name }) => facts.events("wiped", { server: Name }).some(({ at }) => at <= then.at));
+    return isApart && isWhole && (leader ? hasMajority(leader) : [...lastUp, ...wiped].some(hasMajority));
   };
   return {
     down: {

@@ -165,7 +165,11 @@ export function barLabels(facts: RunFacts, { lane, bar }: Place): Record<string,
       pattern: /^(\d+)(?: of |\/)(\d+)(?: votes)?$/,
       holds: (votes, voters) => {
         const last = servers.at(-1);
-        const all = last?.Voters ?? facts.now.servers.map(({ Name }) => Name);
+        // With a rule off, a candidate's configuration can change after its last count.
+        const counted = facts.events("tally", { server: lane }).filter(({ at }) => at < (bar?.end ?? 0));
+        const countedAt = Math.max(counted.at(-1)?.at ?? 0, bar?.start ?? 0);
+        const atCount = facts.now.sound ? last : serverIn(facts.after(countedAt), lane);
+        const all = atCount?.Voters ?? facts.now.servers.map(({ Name }) => Name);
         const votesBy = (at: Micros): number =>
           votersFor(facts, { lane, at, bar }, last?.Term, at).filter((name) => all.includes(name)).length;
         // Of the votes that arrive in the bar's last instant, some may come too late.
@@ -254,11 +258,13 @@ export function markLabels(facts: RunFacts, { lane, at }: Place): Record<string,
   const group = (words: string, ...verbs: readonly RegExp[]): Label => ({
     pattern: new RegExp(`^${words.replace("*", String.raw`(S\d(?:, S\d)*|\d servers)`)}$`),
     holds: (who) => {
+      // Wiping a server that is down already doesn't crash it.
+      const wasDown = (server: string): boolean => serverIn(facts.after(at - 1), server)?.Up === false;
       const all = facts.now.servers
         .map(({ Name }) => Name)
-        .filter((server) => verbs.every((verb) => did(verb, { server })));
+        .filter((server) => verbs.every((verb) => did(verb, { server })) && !(verbs.length > 1 && wasDown(server)));
       // Servers that also crashed at this instant have a label of their own.
-      const returning = all.filter((server) => !did(/^(crash|wipe)$/, { server }));
+      const returning = all.filter((server) => wasDown(server) || !did(/^(crash|wipe)$/, { server }));
       const groups = words === "* restarted" ? [all, returning] : [all];
       return groups.some((names) => who === names.join(", ") || who === `${names.length} servers`);
     },

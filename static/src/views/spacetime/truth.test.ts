@@ -356,6 +356,9 @@ test("all that the timeline and the playback bar draw agrees with Go's facts", {
     "88877076", // after wiped disks, two configurations have the same index and term
     "59412720", // a server is added at the instant of a power cut
     "66856979", // with rules off, Multi-Paxos chooses one write in two slots
+    "55733859", // a candidate's demotion is overwritten while it campaigns
+    "83694724", // every disk is wiped before a partition
+    "78887954", // a crashed server is wiped at the instant of a power cut
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
