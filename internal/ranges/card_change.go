@@ -16,7 +16,10 @@ func (w *World) explainChange(card *Card, point Line, stopped int) Line {
 	resumed, g := w.tally("title.resumed", func(g *group) bool { return before[g.index].Stopped && !g.row.Stopped })
 	switch {
 	case g != nil && stopped > 0: // the point stays with the ranges that still need help
-		card.Title = Line{Says: "title.resumedSome", N: resumed.N, Range: resumed.Range, Of: resumed.N + stopped}
+		// A server that leaves a minority can also stop ranges that had their majority there.
+		if still, _ := w.tally("", func(g *group) bool { return before[g.index].Stopped && g.row.Stopped }); still.N > 0 {
+			card.Title = Line{Says: "title.resumedSome", N: resumed.N, Range: resumed.Range, Of: resumed.N + still.N}
+		}
 	case g != nil:
 		card.Title, card.Focus = resumed, g.index
 		if holders := a.Servers & before[g.index].members(); holders != 0 && !a.isFailure() {

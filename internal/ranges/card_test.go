@@ -319,8 +319,8 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 	said, all := map[string]int{}, 0
 	// In these runs, servers fail or return just before the planner's next round.
 	rare := []uint64{31870644, 100194, 200057, 300094}
-	// Here a range loses its leader just after a repair.
-	rare = append(rare, 54638466)
+	// In these, a range loses its leader just after a repair, and healing a server stops other ranges.
+	rare = append(rare, 54638466, 41634132)
 	for _, seed := range slices.AppendSeq(rare, seeds(600)) {
 		r := randomTrial(t, seed)
 		var shown Card
