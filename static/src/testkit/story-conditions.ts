@@ -616,7 +616,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ranAlone(claim.server, /^candidate/) &&
       since(0, "role", { server: claim.server, to: "candidate", term: claim.term }).length > 0,
     removed: () =>
-      ([server.Voters, server.Learners].flat().includes(server.Name) || server.Reach.Old) &&
+      // Go reports no configuration for a server that is down.
+      [server, ...(server.Up ? [] : chapter.map((then) => named(server.Name, then)))].some(
+        (one) => [one.Voters, one.Learners].flat().includes(one.Name) || one.Reach.Old,
+      ) &&
       chapter.some((then) => then.servers.some((one) => one.Role === "leader" && !one.Voters?.includes(server.Name))),
     preVote: () => each(({ Name, Term }) => ranAlone(Name, /^pre/) && Term <= named(now.leader).Term),
     joint: () => leader.Reach.Old,

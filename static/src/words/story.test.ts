@@ -244,6 +244,8 @@ test("every statement of the card agrees with Go's facts, however the moment is 
     "78460293", // the point moves to another line while all lines stay
     "92335294", // a server is wiped while its deciding vote is in flight
     "63657927", // a server that is still a learner in its own log is removed
+    "96330776", // a Multi-Paxos leader answers a read, the reply is dropped, and the leader is cut off
+    "96330819", // a removed server crashes while its request for votes is in flight
   ];
   const go = spawn("go", [...command, ...rare], { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());

@@ -50,8 +50,8 @@ export type Request = Operation & {
   readonly wasOverwritten?: boolean;
   /** The server that the client tried last. */
   readonly sentTo?: ServerName | undefined;
-  /** Whether that try has reached the server. */
-  readonly hasArrived?: boolean;
+  /** Whether that server has received the request, and not replied yet. */
+  readonly isHeld?: boolean;
   /** How a leader made sure that the read is fresh. */
   readonly proof?: { readonly leader: ServerName; readonly isLease: boolean } | undefined;
 };

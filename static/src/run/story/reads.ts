@@ -7,7 +7,9 @@ import { newest } from "./requests";
 
 export function followReads(plot: Plot, { event, after }: Step): Plot {
   if (event.kind === "readProven") return prove(plot, event);
-  if (event.kind === "delivered" && event.type === "ClientRequest") return arrive(plot, event);
+  if (event.kind === "delivered" && event.type === "ClientRequest") return hold(plot, event.from, event.to, true);
+  if (event.kind === "sent" && event.message.type === "ClientReply")
+    return hold(plot, event.message.to, event.message.from, false);
   if (event.kind !== "retry" && event.kind !== "return") return plot;
   const read = plot.requests.find(({ id, op }) => id === event.id && op === "read");
   if (read === undefined) return plot;
@@ -15,17 +17,17 @@ export function followReads(plot: Plot, { event, after }: Step): Plot {
   const asked = serverOf(after, read.sentTo);
   const isCutOff = asked?.role === "leader" && asked.status === "up" && !reach(after, asked).reached;
   const mustCheck = read.level !== "stale" && !read.proof && !after.broken.includes("readConfirmed");
-  return event.reason === "timeout" && read.hasArrived && isCutOff && mustCheck
+  return event.reason === "timeout" && read.isHeld && isCutOff && mustCheck
     ? say(plot, { kind: "readBlocked", server: asked.server, requests: [read], event })
     : plot;
 }
 
 /** A client has one request on its way at a time. */
-function arrive(plot: Plot, { from, to }: EventOf<"delivered">): Plot {
+function hold(plot: Plot, client: string, server: string, isHeld: boolean): Plot {
   const read = plot.requests.find(
-    ({ op, client, sentTo, outcome }) => op === "read" && client === from && sentTo === to && !outcome,
+    (one) => one.op === "read" && one.client === client && one.sentTo === server && !one.outcome,
   );
-  return read ? update(plot, read, { hasArrived: true }) : plot;
+  return read ? update(plot, read, { isHeld }) : plot;
 }
 
 function prove(plot: Plot, { server, peer = server, reason }: EventOf<"readProven">): Plot {

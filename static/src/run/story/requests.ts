@@ -181,7 +181,7 @@ function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: 
 function retry(plot: Plot, event: EventOf<"retry">): Plot {
   const request = plot.requests.find(({ id }) => id === event.id);
   if (request === undefined || request.committed || event.reason === "registered") return plot;
-  const next = update(plot, request, { sentTo: event.peer, hasArrived: false, proof: undefined });
+  const next = update(plot, request, { sentTo: event.peer, isHeld: false, proof: undefined });
   // Only the story of the request itself, or of the crash that it was lost in, has room for its search for the leader.
   const wasLost = event.reason === "timeout" && plot.lines.some(({ kind }) => kind === "crashLeader");
   const isOwn = request.invoked === plot.acted || wasLost;
