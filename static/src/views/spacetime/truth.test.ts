@@ -236,7 +236,11 @@ function checkGroups(facts: RunFacts, notes: readonly Piece[], report: Report): 
     once("wiped disks", hit("wipe"), /disks?$/);
     const soon = facts.during({ start: at, end: at + 500_000 });
     const isAlone = facts.actions().every((one) => one.at <= at || one.at >= at + 500_000);
-    const hasNewLeader = soon.some(({ leader }) => leader && leader !== facts.after(at - 1).leader);
+    // With a rule off, a second leader of the same term can take over without an election.
+    const winners = facts.events("role", { to: "leader" }).flatMap((won) => (won.at >= at ? won.server : []));
+    const hasNewLeader = soon.some(
+      ({ leader }) => leader && leader !== facts.after(at - 1).leader && winners.includes(leader),
+    );
     if (at > 0 && isAlone && hasNewLeader) once("timeouts that change the leader", hit("timeout"), /timed out/);
   }
 }
