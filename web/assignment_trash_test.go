@@ -30,7 +30,7 @@ func TestInTheTrashALessonOnCorrectnessOpensUngraded(t *testing.T) {
 	h.redirect(h.submit(h.results+"/delete", "confirmed", "on"))
 
 	if body := s.overview().body; !strings.Contains(body, `"trash":"ungraded"`) {
-		t.Errorf("the browser is told %s", body)
+		t.Errorf("the response is %s", body)
 	}
 	ordinary := s.openStep("quorums", "five")
 	if s.isGradedPage(ordinary) || !s.isGradedPage(earlier) {
@@ -53,7 +53,7 @@ func TestInTheTrashWorkOnCompletionIsSavedAndCountsAfterARestore(t *testing.T) {
 	s := h.enroll("1")
 	h.redirect(h.submit(h.results+"/delete", "confirmed", "on"))
 	if body := s.overview().body; !strings.Contains(body, `"trash":"saved"`) {
-		t.Errorf("the browser is told %s", body)
+		t.Errorf("the response is %s", body)
 	}
 	if body := s.ask(nil, http.MethodPost, s.openStep("two-leaders", "two")+"/progress", "{}").body; !strings.Contains(body, s.code) {
 		t.Errorf("the lesson isn't the student's: %s", body)

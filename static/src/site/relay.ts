@@ -1,4 +1,4 @@
-// Stands in for the engine on the front page. It answers from the tape while the engine loads, then replays the tape's run in the
+// Replaces the engine on the front page. It answers from the tape while the engine loads, then replays the tape's run in the
 // engine and connects the page to it. To the page, it is one stream all along.
 
 import { forgetAll, recall, remember } from "../browser/storage";

@@ -13,7 +13,7 @@ import (
 type assignmentReply struct {
 	Title   string   `json:"title"`
 	Lessons []string `json:"lessons"`
-	// Trash is set while the assignment is in the trash, and says what becomes of new work on its lessons.
+	// Trash is set while the assignment is in the trash, and says what happens to new work on its lessons.
 	Trash string `json:"trash,omitempty"`
 }
 

@@ -17,7 +17,7 @@ const slowWrite: Answer = {
   timeBar: { title: "", rows: [], without },
 };
 
-test("the time bar gives way to a rule or a step, unless the question is about time", () => {
+test("a rule or a step comes before the time bar, unless the question is about time", () => {
   assert.equal(isAboutTime(slowWrite), true);
   assert.equal(isAboutTime({ ...slowWrite, because: { code: "because" } }), false);
   const claims = [{ kind: "cause", code: "cut", text: "", remedies: [{ do: "healAll" } as const] }];
