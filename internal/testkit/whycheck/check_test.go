@@ -35,9 +35,12 @@ type answered struct {
 }
 
 // ask asks every kind of question.
-func (s *scenario) ask() []answered {
+func (s *scenario) ask() []answered { return s.answerAll(s.questions()) }
+
+// answerAll leaves out the questions that have no subject.
+func (s *scenario) answerAll(questions []why.Query) []answered {
 	var all []answered
-	for _, q := range s.questions() {
+	for _, q := range questions {
 		a, err := why.Ask(s.Cluster, s.history, q)
 		if errors.Is(err, why.ErrNoSubject) {
 			continue
