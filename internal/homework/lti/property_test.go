@@ -310,6 +310,13 @@ func (m *semester) checkNothingIsLost() {
 		to, _ := m.teach(i)
 		m.after(lastRetry)
 		m.settle()
+		// Moodle's timestamps are whole seconds, so a grade that is typed in the second of a score looks recalculated.
+		if m.status(to).Rescaled {
+			m.note("the page asks the teacher to send all grades of activity %d again", i)
+			m.sender.Resend(to.Assignment)
+			m.after(lastRetry)
+			m.settle()
+		}
 		reachable[to.Assignment] = true
 		for _, other := range m.status(to).Others {
 			reachable[other.Key.ID()] = true
@@ -352,8 +359,11 @@ func TestNoGradeFallsUnconfirmedAndNoneIsLost(t *testing.T) {
 		count /= 5
 	}
 	importer := NewImporter(t)
+	seeds := []uint64{46637331} // a teacher types a grade in the second of a score
 	for n := range uint64(count) {
-		seed := sweep.FirstSeed[uint64](0) + n
+		seeds = append(seeds, sweep.FirstSeed[uint64](0)+n)
+	}
+	for _, seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			m := &semester{server: newServer(t), random: rand.New(rand.NewPCG(seed, 1)), importer: importer, allowed: map[string]int{}}
 			defer func() {
