@@ -147,7 +147,14 @@ func (n *Node) restoreConfs(bootstrap Conf, s *Snapshot) error {
 			return err
 		}
 	}
-	n.confs = []loggedConf{first}
+	// A log can hold thousands of them, and growing the slice would then allocate five times its size.
+	count := 1
+	for i := range n.log.entries {
+		if n.log.entries[i].Kind == ConfEntry {
+			count++
+		}
+	}
+	n.confs = append(make([]loggedConf, 0, count), first)
 	for i := range n.log.entries {
 		if e := &n.log.entries[i]; e.Kind == ConfEntry && e.Index > first.index {
 			c, err := DecodeConf(e.Data)

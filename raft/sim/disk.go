@@ -36,7 +36,14 @@ func (d *disk) after(index raft.Index) []raft.Entry {
 }
 
 func (d *disk) contents() raft.Restored {
-	return raft.Restored{HardState: d.hard, Snapshot: d.snapshot, Entries: slices.Clone(d.entries), AnyTerms: true}
+	found := d.sharedContents()
+	found.Entries = slices.Clone(found.Entries)
+	return found
+}
+
+// sharedContents is contents without a copy of the log, for a caller that only reads it.
+func (d *disk) sharedContents() raft.Restored {
+	return raft.Restored{HardState: d.hard, Snapshot: d.snapshot, Entries: d.entries, AnyTerms: true}
 }
 
 // manyWrites is the number of pending writes above which a disk is clearly falling behind.

@@ -13,7 +13,7 @@ type raftReplica struct {
 }
 
 func (r *raftReplica) boot(seed uint64) error {
-	node, err := r.newNode(seed, r)
+	node, err := r.newNode(seed, r, r.s.disk.contents())
 	if err != nil {
 		return fmt.Errorf("sim: start %v: %w", r.s.id, err)
 	}
@@ -28,7 +28,7 @@ func (r *raftReplica) lastIndex() raft.Index        { return r.LastIndex() }
 func (r *raftReplica) log() []raft.Entry            { return r.Log() }
 
 func (r *raftReplica) ifBooted() (raft.Status, bool) {
-	node, err := r.newNode(0, nil)
+	node, err := r.newNode(0, nil, r.s.disk.sharedContents())
 	if err != nil {
 		return raft.Status{}, false
 	}
@@ -67,7 +67,7 @@ func (r *raftReplica) copyTo(m *serverBuffer, to *server) replica {
 }
 
 // newNode creates a node from the contents of the disk.
-func (r *raftReplica) newNode(seed uint64, tracer raft.Tracer) (*raft.Node, error) {
+func (r *raftReplica) newNode(seed uint64, tracer raft.Tracer, found raft.Restored) (*raft.Node, error) {
 	s := r.s
 	var first raft.Conf
 	if !s.joins {
@@ -75,7 +75,7 @@ func (r *raftReplica) newNode(seed uint64, tracer raft.Tracer) (*raft.Node, erro
 	}
 	settings := s.settings()
 	cfg := raft.Config{ID: s.id, Bootstrap: first, Seed: seed, Options: settings.options(), Tracer: tracer}
-	return raft.New(cfg, s.disk.contents(), s.now())
+	return raft.New(cfg, found, s.now())
 }
 
 // receive passes a message from another server to the node. An invalid message would be a bug in the simulation.

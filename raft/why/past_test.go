@@ -2,6 +2,7 @@ package why_test
 
 import (
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -390,6 +391,22 @@ func TestOldFaultInLongRun(t *testing.T) {
 	a := s.ask(why.Query{Question: why.Write, Operation: 1, Spend: func(n int) error { work += n; return nil }})
 	if s.blames(a, "slowDisk S3", "down S2"); work > 300_000 || s.c.Seq() < 300_000 {
 		t.Errorf("the answer took %d units of work in a run of %d events", work, s.c.Seq())
+	}
+}
+
+// Each forced restart adds a configuration to the log, and each later one decodes them all.
+func TestRestartsWithALongLogCountAsWork(t *testing.T) {
+	const force = `
+		600 "force","server":"S1","lose":true`
+	s := tell(t, 3, nil, `
+		500 "crash","server":"S2"`+strings.Repeat(force, 1500)+`
+		1200 "crash","server":"S1"`, 2000)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	s.ask(why.Query{Question: why.Leader})
+	runtime.ReadMemStats(&after)
+	if allocated := (after.TotalAlloc - before.TotalAlloc) >> 20; allocated > 1024 {
+		t.Errorf("the answer allocated %d MB, more than a whole request may", allocated)
 	}
 }
 

@@ -69,10 +69,16 @@ func (v *View) snapshotCost() int {
 	return keys / keysPerEvent
 }
 
+// shortLog is how many entries a server can copy and decode at a restart without extra work.
+const shortLog = 256
+
 // EventCost is the work of simulating an event.
 func (v *View) EventCost(e *sim.Event) int {
-	if e.Kind == sim.SnapshotTaken || e.Kind == sim.Loaded {
+	switch e.Kind {
+	case sim.SnapshotTaken, sim.Loaded:
 		return 1 + v.snapshotCost()
+	case sim.Restarted:
+		return 1 + max(0, int(e.LastIndex)-shortLog)
 	}
 	return 1
 }
