@@ -202,8 +202,8 @@
   zh: 理论上有可能，但只要超时的随机范围远大于网络延迟，选票一直被瓜分的概率就极小。每一轮都重新随机选取超时，连续失败的概率逐轮下降。
 - questions:
     - Can there be two leaders at the same time?
-  en: Yes, two servers can both think that they lead, but never in the same term. The older leader can't commit new writes, because a majority has moved to a higher term and rejects its entries.
-  zh: 会，两台服务器可能都自认为是领导者，但它们一定不在同一任期。旧领导者无法提交新的写入，因为多数派已进入更大的任期，会拒绝它的条目。
+  en: Yes, but never in the same term, because each needs a majority and a server votes once per term. The older leader can't commit new writes, because a majority has moved to a higher term and rejects its entries.
+  zh: 会，但一定不在同一任期，因为当选需要多数票，而每台服务器每个任期只投一票。旧领导者无法提交新的写入，因为多数派已进入更大的任期，会拒绝它的条目。
 - questions:
     - How does Raft ensure only one leader per term?
   en: Winning takes a majority, and each server votes only once per term. Any two majorities share a server, so two winners would need that server to vote twice.
