@@ -62,6 +62,16 @@ test("a restart is reported, and a server's first start isn't one", () => {
   assert.deepEqual(restartsIn(...sample("vault-text")), ["vault2 1 2026-12-26 02:47:24.335"]);
 });
 
+test("the count of a server's restarts includes one that a leader change quotes", () => {
+  const elected = (term: number): string => `I | raft: a1 became leader at term ${term}`;
+  const follows = (term: number): string => `I | raft: raft.node: a1 elected leader b2 at term ${term}`;
+  const restart = "I | etcdserver: restarting member a1 in cluster c1 at commit index 9";
+  const later = log(restart, follows(3)).replaceAll("T10:", "T11:");
+  const cluster = read(log(elected(2), restart, follows(3)) + later)?.clusters[0];
+  assert.equal(cluster?.changes.at(-1)?.cause.code, "restart");
+  assert.equal(cluster?.warnings.find(({ code }) => code === "restart")?.fields["n"], 2);
+});
+
 test("the vote was split only if those who refused were candidates too", () => {
   const rival = (id: string): string =>
     `I | raft: a1 [logterm: 2, index: 9, vote: a1] rejected MsgVote from ${id} [logterm: 2, index: 8] at term 3`;

@@ -84,12 +84,16 @@ export function uncovered(entries: readonly Entry[], changes: readonly Change[],
       until: to === null ? Infinity : (evidence.at(-1)?.at ?? at) + margin,
     }));
   let next = 0;
-  return entries.filter((entry) => {
+  const isUncovered = entries.map((entry) => {
     const covered = ruleOf(entry)?.[1];
     if (covered === undefined || (covered !== "never" && quoted.has(entry))) return false;
     while (entry.time > (periods[next]?.until ?? Infinity)) next++;
     return covered !== "during" || entry.time < (periods[next]?.from ?? Infinity);
   });
+  // A warning says how many times a server restarted, so it must count the quoted restarts too.
+  const restarts = entries.filter(({ fact }, i) => fact?.isRestart && isUncovered[i]);
+  const restarted = new Set(restarts.map(({ server }) => server));
+  return entries.filter(({ fact, server }, i) => isUncovered[i] || (fact?.isRestart && restarted.has(server)));
 }
 
 function warningOf(entry: Entry): Warning {
