@@ -192,6 +192,7 @@ func TestProperties(t *testing.T) {
 		{"a candidate before its term is on disk", []sim.Event{writes(1, hard(1, 1)), sends(raft.Message{Kind: raft.RequestVote, From: 1, To: 2, Term: 2})}, DurableBeforeReply},
 		{"an acknowledgement before the entry is on disk", []sim.Event{leads(2, 1), writes(1, hard(1, 0), entries(1, 1)...), acks(1, 2, 1, 2)}, DurableBeforeReply},
 		{"an acknowledgement, and another entry on disk", []sim.Event{leads(2, 2), writes(1, hard(2, 0), entries(1, 1)...), acks(1, 2, 2, 1)}, DurableBeforeReply},
+		{"an acknowledgement, and a later leader's entry on disk", []sim.Event{leads(2, 1), writes(1, hard(2, 0), entries(1, 2)...), acks(1, 2, 1, 1)}, ""},
 		{"an acknowledgement of what is on disk", []sim.Event{leads(2, 1), writes(1, hard(1, 0), entries(1, 1, 1)...), acks(1, 2, 1, 2), acks(1, 2, 1, 1)}, ""},
 		{"an acknowledgement of a snapshot that is not on disk", []sim.Event{inTerm(1, 1), appends(1, 1, 1), commits(1, 1),
 			sends(raft.Message{Kind: raft.InstallSnapshotReply, From: 2, To: 1, Term: 1, Index: 1, Success: true})}, DurableBeforeReply},

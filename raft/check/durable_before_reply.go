@@ -79,6 +79,11 @@ func (w *watcher) entryDurable(from raft.NodeID, term raft.Term, index raft.Inde
 	if !known || index == 0 || w.fallen[ElectionSafety] { // with two leaders it could be the log of either
 		return nil
 	}
+	// A later leader can replace the entry before its write begins, and the reply then waits for the replacement. Nobody can
+	// tell that from a reply that was slow on its way.
+	if w.shadow(from).disk.hard.CurrentTerm > term {
+		return nil
+	}
 	leader := &w.leaders[i]
 	at, ok := leader.log.at(index)
 	switch {
