@@ -169,6 +169,7 @@ func TestAnswersInRareRuns(t *testing.T) {
 		54638255: nil,           // a slow link follows the cluster's jitter
 		40145551: nil,           // a fact about a wiped disk is the point, without any replay
 		9247572:  nil,           // leaders come and go, and a replaced one that is cut off holds a write
+		16753295: nil,           // a server answers a duplicated write while its reply to a read is in flight
 		85627648: systems.All(), // after the advice, only a frozen leader is left during an election
 	} {
 		s := newScenario(t, 5, seed, 0, presets...)

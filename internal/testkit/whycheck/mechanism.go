@@ -19,8 +19,11 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 		fits := map[string]bool{"counted": true, "inherited": !r.paxos}
 		return fits[c.Reason] && r.countedCopies(c, last), true
 	case "local":
+		isReply := func(e *event) bool { return e.name == "ClientReply" && e.to == c.Client && e.from == c.Server.String() }
+		arrived := r.past.before(last).last(func(e *event) bool { return e.kind == sim.Delivered && isReply(e) })
+		// Meanwhile, the server may have answered a copy of the client's previous request.
 		reply := r.past.before(last).last(func(e *event) bool {
-			return e.kind == sim.Sent && e.name == "ClientReply" && e.to == c.Client && e.from == c.Server.String()
+			return arrived != nil && e.kind == sim.Sent && isReply(e) && e.serial == arrived.serial
 		})
 		return o.Level == sim.LevelStale && reply != nil && r.past.before(reply).has(func(e *event) bool {
 			return e.kind == sim.Delivered && e.from == c.Client && e.at == reply.at || r.SettingsOf(c.Server).WaitForDisk
