@@ -280,6 +280,7 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 		"a Multi-Paxos leader proposes thousands again":        {0, 38106893},
 		"advice changes options after a start with many keys":  {0, 55440538},
 		"many leaderships end among many commands":             {0, 40145474},
+		"each repeat loads a start with many keys":             {0, 16753211},
 		"a goal reads long logs after each event":              {6, 54638197},
 		"Multi-Paxos prepares again and again with a long log": {9, 85627559},
 		"a story with many chapters and many keys":             {2, 10120367},

@@ -7,11 +7,18 @@ import (
 	"raftplayground/internal/budget"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
+	"raftplayground/raft/memory"
 	"raftplayground/raft/sim"
 )
 
 // setupCost is the work of creating a cluster with its checkers, and of summarizing its run.
 const setupCost budget.Units = 300
+
+// A cluster that starts with large logs or state machines costs one more unit for each loadedPerUnit bytes beyond ordinaryBytes.
+const (
+	ordinaryBytes = 64 << 10
+	loadedPerUnit = 8
+)
 
 // runner simulates one run and takes its measurements.
 type runner struct {
@@ -40,6 +47,11 @@ func newRunner(ctx context.Context, config sim.Config) (*runner, error) {
 	var err error
 	if r.cluster, err = r.meter.NewCluster(config, r.observe, check.All()); err != nil {
 		return nil, err
+	}
+	if config.Start != nil {
+		var loaded memory.Ledger
+		r.cluster.Memory(&loaded)
+		r.meter.Spend(budget.Units(max(0, loaded.Bytes()-ordinaryBytes)) / loadedPerUnit)
 	}
 	r.refresh()
 	return r, nil
