@@ -239,7 +239,15 @@ func (s *search) mayBelongTo(j int) bool {
 	case isKnown: // only its name says that the row is a classmate's
 		return o.sharesLasting || isNamed && o.shared > 0
 	}
-	return s.hadRow || o.sharesLasting || isNamed // a roll number alone doesn't reopen settled work
+	return s.hadRow || o.sharesLasting || isNamed || s.replacesOpenRow(j) // a roll number alone doesn't reopen settled work
+}
+
+// replacesOpenRow reports whether a new row has an identifier of a row that may have owned the work, and that seems to have left.
+// It may be the same person under another name.
+func (s *search) replacesOpenRow(j int) bool {
+	return slices.ContainsFunc(s.own, func(i int) bool {
+		return s.next[i] == NoRow && s.overlap(s.old.people[i], s.new.people[j]).shared > 0
+	})
 }
 
 // mayGuess reports whether the only row with the work's name can be preselected. It can't if there was a namesake, or if an
