@@ -16,6 +16,8 @@ func TestLessonsCanBeSharedFromTheirFirstUse(t *testing.T) {
 			library.Listings()
 			l := library.Lesson("two-leaders")
 			l.Seeds(l.Steps[0])
+			own := library.Lesson("first")
+			own.Seeds(own.Steps[0])
 			var err error
 			if decks[i], err = l.Deck(l.Steps[0], "en"); err != nil {
 				t.Error(err)

@@ -74,6 +74,7 @@ func listBuiltIn(o Options) ([]Listing, error) {
 					panic(fmt.Errorf("loading a built-in lesson: %w", err))
 				}
 				l.Section = in
+				l.useBuiltInSeeds()
 				return l
 			})
 			own, err := fs.Sub(files, folder)

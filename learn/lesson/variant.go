@@ -57,39 +57,41 @@ func (s *Step) withSeed(seeds map[string]uint64) *Step {
 }
 
 // Seeds returns the seeds that can replace a step's own. There are none if the step has no cluster of its own, if its
-// text or its stars depend on exact times, or if the search finds none. The first call takes up to a few tenths of a
-// second.
-func (l *Lesson) Seeds(s *Step) []uint64 {
-	s.cache.seedsOnce.Do(func() { s.cache.seeds, s.cache.preferred = l.searchSeeds(s) })
-	return s.cache.seeds
-}
+// text or its stars depend on exact times, or if the search finds none. For a teacher's own lesson, the first call takes up
+// to a few tenths of a second.
+func (l *Lesson) Seeds(s *Step) []uint64 { return l.seedsOf(s).Seeds }
 
 // PreferredSeeds returns those of Seeds with which no step shows a kind of message that it lacks with its own seed. Hand
 // out only these. The others stay valid, because students' stored runs may start from them.
-func (l *Lesson) PreferredSeeds(s *Step) []uint64 {
-	l.Seeds(s)
-	return s.cache.preferred
+func (l *Lesson) PreferredSeeds(s *Step) []uint64 { return l.seedsOf(s).Preferred }
+
+func (l *Lesson) seedsOf(s *Step) foundSeeds {
+	if s.cache.builtInKey != "" {
+		return builtInSeeds()[s.cache.builtInKey]
+	}
+	s.cache.seedsOnce.Do(func() { s.cache.seeds = l.searchSeeds(s) })
+	return s.cache.seeds
 }
 
-func (l *Lesson) searchSeeds(first *Step) (seeds, preferred []uint64) {
+func (l *Lesson) searchSeeds(first *Step) (found foundSeeds) {
 	// The steps that continue with this cluster change too.
 	part := *l
 	part.Steps = slices.DeleteFunc(slices.Clone(l.Steps), func(s *Step) bool { return l.StartStep(s) != first })
 	if first.Start == nil || l.Beside || part.dependsOnTimes(first == l.Steps[0]) {
-		return nil, nil
+		return found
 	}
 	meter := simbudget.From(budget.With(context.Background(), seedSearchBudget))
 	public := messageKinds{}
 	want, ok := part.story(meter, nil, public)
 	if !ok {
-		return nil, nil
+		return found
 	}
 	checkCost := meter.Spent() * budget.Units(2+len(first.NearMisses))
 	known := part.checkAll("")
 	isNew := func(p Problem) bool {
 		return !slices.ContainsFunc(known, func(k Problem) bool { return k.File == p.File && k.Line == p.Line })
 	}
-	for n := uint64(1); len(seeds) < maxSeeds && meter.Err() == nil; n++ {
+	for n := uint64(1); len(found.Seeds) < maxSeeds && meter.Err() == nil; n++ {
 		seed := first.Start.Seed ^ n // never the step's own, and never out of range
 		variant := part.WithSeeds(map[string]uint64{first.ID: seed})
 		variant.Step(first.ID).Formerly = nil // no new session starts there
@@ -101,12 +103,12 @@ func (l *Lesson) searchSeeds(first *Step) (seeds, preferred []uint64) {
 		if slices.ContainsFunc(variant.checkAll(""), isNew) {
 			continue
 		}
-		seeds = append(seeds, seed)
+		found.Seeds = append(found.Seeds, seed)
 		if public.includes(shown) {
-			preferred = append(preferred, seed)
+			found.Preferred = append(found.Preferred, seed)
 		}
 	}
-	return seeds, preferred
+	return found
 }
 
 // A messageKind is what a learner can tell about a message at a glance, in one step. ok tells a yes from a no.
