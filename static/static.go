@@ -179,7 +179,7 @@ func (a asset) content() []byte {
 type Manifest struct {
 	// Version names the folder of all files. They share one, because the scripts import each other by relative paths.
 	Version string `json:"version"`
-	// Imports lists the direct imports of each script that has any.
+	// Imports lists the direct imports of each script that has any, the largest first.
 	Imports map[string][]string `json:"imports"`
 }
 
@@ -188,9 +188,10 @@ func Describe() Manifest { return manifest() }
 
 func manifestOf(files map[string]asset) Manifest {
 	m := Manifest{Version: versionOf(files), Imports: make(map[string][]string)}
+	largestFirst := func(a, b string) int { return len(files[b].content()) - len(files[a].content()) }
 	for name, a := range files {
 		if a.imports != nil {
-			m.Imports[name] = a.imports
+			m.Imports[name] = slices.SortedFunc(slices.Values(a.imports), largestFirst)
 		}
 	}
 	return m

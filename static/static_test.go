@@ -129,9 +129,15 @@ func TestTheElementIsSmall(t *testing.T) {
 
 // TestImportsAreFound: the scripts that are named are there, and a script that has some names them.
 func TestImportsAreFound(t *testing.T) {
-	for _, name := range []string{"app.js", "panels.js", "request.js", "share.js", "class.js", "stakes.js"} {
+	for _, name := range []string{"panels.js", "request.js", "share.js", "class.js", "situations.js", "stakes.js"} {
 		if chunks := Imports(name); len(chunks) != 1 {
 			t.Errorf("%s imports %q, want one chunk; add what the others contain to src/modes/shared-chunk.ts", name, chunks)
+		}
+	}
+	// A page's own chunk has what only that kind of page needs.
+	for _, name := range []string{"app.js", "player.js"} {
+		if chunks := Imports(name); len(chunks) != 2 {
+			t.Errorf("%s imports %q, want the shared chunk and its own", name, chunks)
 		}
 	}
 	for name := range assets() {

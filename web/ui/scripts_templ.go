@@ -121,7 +121,7 @@ func HeadStartScript() string { return static.Text("head-start.js") }
 
 // HeadStart connects a first visit to its session while the page's files download: see static/src/head-start.ts.
 // The largest file is asked for first, so that it gets the connection that is already open.
-func HeadStart() templ.Component {
+func HeadStart(script string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -138,7 +138,7 @@ func HeadStart() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = PreloadImports("app.js").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = PreloadImports(script).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

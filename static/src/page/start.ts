@@ -4,13 +4,11 @@ import { loadScript } from "../browser/load-script";
 import { recover } from "../browser/loading";
 import type * as polyfills from "../browser/polyfills";
 import { reloadAfterUpgrade } from "../browser/upgrade";
-import { Ask } from "../views/controls/ask";
 import { Menu } from "../views/controls/menu";
 import { NextSteps } from "../views/controls/next-steps";
 import { Palette } from "../views/controls/palette";
 import { SetupLabel } from "../views/controls/setup-label";
 import { Transport } from "../views/controls/transport";
-import { Undo } from "../views/controls/undo";
 import { Language } from "../views/header/language";
 import { Stored } from "../views/log/stored";
 import { Announcements } from "../views/notices/announcements";
@@ -20,7 +18,6 @@ import { Gestures } from "../views/ring/gestures";
 import { Ring } from "../views/ring/ring";
 import { Terms } from "../views/shared/glossary-tooltip";
 import { Track } from "../views/bar/track";
-import { Chapters } from "../views/story/chapters";
 import { ViewSwitch } from "../views/table/view-switch";
 import type { Surroundings } from "../wire/connection";
 import { readBoot } from "./boot";
@@ -35,7 +32,6 @@ const elements = {
   narration: Narration,
   next: NextSteps,
   transport: Transport,
-  ask: Ask,
   announcer: Announcements,
   language: Language,
   terms: Terms,
@@ -45,9 +41,7 @@ const elements = {
   setup: SetupLabel,
   stored: Stored,
   track: Track,
-  undo: Undo,
   palette: Palette,
-  chapters: Chapters,
 };
 
 /** Sets up what works even before there is a run to show. */

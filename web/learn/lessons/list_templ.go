@@ -352,7 +352,7 @@ func opensLesson(d LessonsData, l *player.LessonData, script string) templ.Compo
 			return templ_7745c5c3_Err
 		}
 		if d.hasHeadStart {
-			templ_7745c5c3_Err = ui.HeadStart().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.HeadStart(script).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -12,18 +12,8 @@ import type { Command, State } from "../../wire/protocol";
 import type { Part } from "../../wire/story";
 import type { Translator } from "../../words/i18n";
 import { tourCard } from "./card";
-import {
-  type Bookmark,
-  beginning,
-  bookmarkOf,
-  carryOn,
-  electAtOnce,
-  goBack,
-  goForward,
-  returnTo,
-  type Session,
-} from "./moves";
-import { loadProgress, type Progress, progressOn, saveProgress, upgraded, version } from "./progress";
+import { type Bookmark, bookmarkOf, carryOn, electAtOnce, goBack, goForward, returnTo, type Session } from "./moves";
+import { beginning, loadProgress, type Progress, progressOn, saveProgress, upgraded, version } from "./progress";
 import { ReadingTime } from "./reading-time";
 import {
   castOf,

@@ -23,8 +23,6 @@ export type Session = {
 /** A moment of the tour, as `rewind` takes it. */
 export type Bookmark = { readonly branch: number; readonly at: Micros; readonly actions: number };
 
-export const beginning: Bookmark = { branch: 1, at: 0, actions: 0 };
-
 export type Press = {
   /** The server that the visitor clicked to start the first election. */
   readonly server?: string | undefined;

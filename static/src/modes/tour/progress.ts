@@ -2,10 +2,12 @@
 
 import { recall, remember } from "../../browser/storage";
 import { checked, flag, list, number, type Of, record, text } from "../../wire/json";
-import { beginning } from "./moves";
+import type { Bookmark } from "./moves";
 
 /** Version 1, which has no number, is that of a tour with other moves. */
 export const version = 2;
+
+export const beginning: Bookmark = { branch: 1, at: 0, actions: 0 };
 
 const isBookmark = record({ branch: number, at: number, actions: number });
 
