@@ -1,5 +1,7 @@
 // Opens a lesson's player from a file, so that the learner can read while the engine downloads. To the player, this is the engine.
 
+import { loadFontAfter } from "../browser/font";
+import { loadLocaleData } from "../browser/locale-data";
 import type { Engine, StandIn } from "./engine";
 import { EngineSessions } from "./engine-sessions";
 import { HeldSession } from "./held-session";
@@ -42,13 +44,18 @@ export class EarlyLesson implements StandIn {
 
   /** Downloads the lesson's file and the player, once. */
   load(): Promise<LessonFile | undefined> {
-    const { base } = this.#around;
-    this.#file ??= Promise.all([
-      downloadJSON<LessonFile>(base, this.#tag.content),
-      preloadPlayer(base, this.#tag),
-      this.#loaded,
-    ]).then(([file]) => file);
+    this.#file ??= this.#download();
     return this.#file;
+  }
+
+  async #download(): Promise<LessonFile | undefined> {
+    const { base } = this.#around;
+    const arrived = Promise.all([downloadJSON<LessonFile>(base, this.#tag.content), preloadPlayer(base, this.#tag)]);
+    loadFontAfter(arrived);
+    loadLocaleData();
+    const [file] = await arrived;
+    await this.#loaded;
+    return file;
   }
 
   /** Returns the player's page, unless the request needs the engine. */
