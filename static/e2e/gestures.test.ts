@@ -115,6 +115,10 @@ test("timers and messages are grabbed, and the card says what came of it", async
     .waitFor();
 
   check("a drag sets a timer, and leaves the clock at 0 ms");
+  // Undo's banner makes the ring smaller, which moves the servers a frame later.
+  await v.page.locator(".branched").waitFor();
+  await v.frame();
+  await dial("S3").locator(".knob").hover();
   const center = await middle(v.server("S3").locator(".disc"));
   await drag(v, await middle(dial("S3").locator(".knob")), { x: center.x + 50, y: center.y });
   await says("S3 has the shortest timer");
