@@ -91,7 +91,7 @@ drop_passed() {
   page=$(../scripts/fingerprint.sh page)
   for file in $(find "$out" -name '*.test.mjs'); do
     packages=$(LC_ALL=C grep -oE '"go test \./[a-z0-9/]+|"\.\./test/kit/[a-z0-9/]+"' "$file" | sed 's|^[^/]*|.|; s|"$||' | sort -u || true)
-    inputs="$page $1 ${file#"$out"} ${SHORT:-}/${TESTS:-}/${SHARD:-}/${SWEEP:-}/${SWEEP_SEED:-}/${UPDATE:-}"
+    inputs="$page $1 ${file#"$out"} ${SHORT:+short}/${TESTS:-}/${SHARD:-}/${SWEEP:-}/${SWEEP_SEED:-}/${UPDATE:-}"
     # shellcheck disable=SC2086 # a list of packages
     [[ -z $packages ]] || inputs+=$(../scripts/fingerprint.sh go $packages)
     stamp=.tests/passed/unit-$(git hash-object --stdin <<<"$inputs")
