@@ -1,1 +1,1 @@
-import{Te as r,Xe as o,jf as a,pf as t}from"./chunk-YPFL3VHN.js";await t();var m=o();r(m,a(m));
+import{a as t}from"./chunk-TSQMPAO3.js";import{If as a,hf as r,wf as o}from"./chunk-WSB4WTSD.js";await a();var m=o();r(m,t(m));
