@@ -155,8 +155,12 @@ func bundled(static string) ([]part, error) {
 	}
 	defer os.RemoveAll(out)
 	list := filepath.Join(out, "inputs.json")
-	bundle := exec.Command(filepath.Join("node_modules", ".bin", "esbuild"), append([]string{"--bundle", "--format=esm", "--external:node:*", "--loader:.woff2=file", "--log-level=error",
-		"--outdir=" + out, "--metafile=" + list}, sources...)...)
+	// Every source is an entry point. Without splitting, each would get its own copy of all that it imports.
+	flags := []string{
+		"--bundle", "--splitting", "--format=esm", "--external:node:*", "--loader:.woff2=file", "--log-level=error",
+		"--outdir=" + out, "--metafile=" + list,
+	}
+	bundle := exec.Command(filepath.Join("node_modules", ".bin", "esbuild"), append(flags, sources...)...)
 	bundle.Dir, bundle.Stderr = static, os.Stderr
 	if err := bundle.Run(); err != nil {
 		return nil, fmt.Errorf("bundling the pages' scripts: %w", err)
