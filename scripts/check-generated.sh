@@ -19,11 +19,28 @@ main() {
       sed -e "s|$before/|before/|g" -e "s|$after/|after/|g" | cut -c 1-200 | sed -n 1,120p >&2
     exit 1
   fi
+  restore_times "$before"
 }
 
-# snapshot copies the files that git has or would add: no dependency, no build output.
+# snapshot copies the files that git has or would add, with their exact times: no dependency, no build output.
 snapshot() {
-  git ls-files --cached --others --exclude-standard -z | existing | tar --create --null --files-from=- | tar --extract --directory "$1"
+  paths | existing | tar --create --format=posix --no-recursion --null --files-from=- | tar --extract --directory "$1"
+}
+
+# paths lists those files, and then their folders.
+paths() {
+  git ls-files --cached --others --exclude-standard -z
+  git ls-files --cached --others --exclude-standard | sed -n 's|/[^/]*$||p' | sort -u | tr '\n' '\0'
+}
+
+# Generators write their files again, and Go's test cache would take the new times for changes.
+restore_times() {
+  local name
+  paths | existing | while IFS= read -r -d '' name; do
+    if [[ $name -nt $1/$name ]]; then
+      touch -r "$1/$name" "$name"
+    fi
+  done
 }
 
 # existing passes on the names of files that are there: git still lists one that was just deleted.

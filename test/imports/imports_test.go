@@ -1,4 +1,5 @@
-// Package imports tests the rules of docs/internals/architecture.md about which folder may import which.
+// Package imports tests rules about all Go sources, mainly those of docs/internals/architecture.md about which folder may import
+// which. Any edit runs these tests again, so they stay out of packages whose other tests take long.
 package imports
 
 import (
