@@ -6,7 +6,7 @@ go 1.27.0
 ignore ./static/node_modules
 
 require (
-	github.com/VictoriaMetrics/metricsql v0.87.6
+	github.com/VictoriaMetrics/metricsql v0.88.0
 	github.com/a-h/templ v0.3.1118
 	github.com/adrg/xdg v0.5.3
 	github.com/agnivade/levenshtein v1.2.2
