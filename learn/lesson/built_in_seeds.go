@@ -15,7 +15,7 @@ type foundSeeds struct {
 
 // builtInSeedsJSON saves every server the search for the built-in lessons. After changing a lesson or the simulator, rewrite it:
 //
-//	go test ./learn/lesson -run TestBuiltInSeedsAreCurrent -update
+//	go test ./learn/lesson -run BuiltInSeeds -update
 //
 //go:embed built_in_seeds.json
 var builtInSeedsJSON []byte

@@ -1,5 +1,5 @@
-// The chunk that all scripts in src/bundles import. It includes whatever the later ones (panels, request, share and class)
-// have in common with another, so that each of those is a single file, which can be retried.
+// The chunk that all scripts in src/bundles import. It includes whatever the later ones, such as panels and share,
+// have in common with another, so that each of those is a single file, which can be retried. The tour stays out of it.
 
 import "lit-html/directives/keyed.js";
 import "lit-html/directives/live.js";

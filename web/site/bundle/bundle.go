@@ -57,7 +57,7 @@ func Find(ctx context.Context, progress io.Writer) (*Bundle, error) {
 	}
 	for {
 		if _, err := os.Stat(filepath.Join(dir, mainPackage)); err == nil {
-			fmt.Fprintln(progress, "Building the engine. This takes about three minutes the first time.")
+			fmt.Fprintln(progress, "Building the engine. This takes several minutes the first time.")
 			return build(ctx, dir, compressOnce, progress)
 		}
 		if filepath.Dir(dir) == dir {
