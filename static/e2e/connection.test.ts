@@ -65,15 +65,20 @@ test("a cut connection comes back by itself, and the stream continues without a 
     await v.play();
     wire.cut();
     await v.connection("lost");
-    const last = v.stream.events.at(-1)?.seq ?? 0;
+    // The page plays the events that it got ahead of time even while the line is down, so only later ones prove anything.
+    const received = v.stream.frames.flatMap((frame) => (frame.kind === "events" ? frame.events : []));
+    const last = received.at(-1)?.seq ?? 0;
     wire.mend();
+    await v.connection("open");
     await v.shows(last + 20);
     assert.deepEqual(v.stream.frames.filter((frame) => frame.kind === "keyframe"), []);
     await v.pause();
 
     check("without a network the page says so at once, also while the cluster stands still, and goes on trying");
+    const reconnect = wire.hold();
     await v.page.evaluate(() => dispatchEvent(new Event("offline")));
     await v.page.getByTestId("banner").filter({ hasText: words("ui.banner.lost") }).waitFor();
+    reconnect();
     await v.connection("open"); // the server may be on this very machine
     await v.page.getByTestId("banner").waitFor({ state: "detached" });
 
