@@ -69,6 +69,25 @@ func TestAuthoringMistakes(t *testing.T) {
 	}
 }
 
+func TestAnUnknownVersionCausesNoProblemsInTheText(t *testing.T) {
+	const card = "{#elected}\n\n#### A card's heading"
+	for _, tc := range []struct{ version, want string }{
+		{"version: 2\nkeywords: [-]", "invalid YAML"},
+		{"version: 3", "3 is not supported"},
+		{"version: two", "version"},
+		{"", "version is missing"},
+	} {
+		_, problems := draft("version: 1", tc.version, "{#elected}", card)
+		if !strings.Contains(problems, tc.want) || strings.Contains(problems, "en.md") {
+			t.Errorf("with %q, want only %q, got:\n%s", tc.version, tc.want, problems)
+		}
+	}
+	_, problems := draft("version: 1", "version: 1\nkeyword: []", "{#elected}", card)
+	if !strings.Contains(problems, "keyword") || !strings.Contains(problems, "only heading levels 1 to 3") {
+		t.Errorf("with a known version, want the problems of both files, got:\n%s", problems)
+	}
+}
+
 func TestAnImagesDescriptionKeepsItsCode(t *testing.T) {
 	l, problems := draft("Press", "![The `commitIndex` of *S1*, `a*b*c` & `\"<x>\"`](img/a%20b.svg) Press")
 	if problems != "" {

@@ -20,6 +20,8 @@ type fileReader struct {
 	problems Problems
 	warnings Problems
 	tested   bool // see Options
+	// hasVersion means that the file names a version that we support.
+	hasVersion bool
 }
 
 func (r *fileReader) report(line int, format string, args ...any) {
