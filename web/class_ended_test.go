@@ -59,6 +59,28 @@ func TestAnEndedClassKeepsItsPageAndHidesItsKey(t *testing.T) {
 	}
 }
 
+func TestNoRouteOfAnEndedClassIsAServerError(t *testing.T) {
+	s := embedSite(t, Options{})
+	key := startInBrowser(s, webtest.NewBrowser(t), "/teach", "")
+	dismiss(s, key)
+	teaches := "/teach/" + key
+	if a := s.Get(teaches + "/ways"); a.StatusCode != http.StatusOK || !strings.Contains(a.Text, `"ways":[]`) {
+		t.Errorf("want no way to join, got status %d and %s", a.StatusCode, a.Text)
+	}
+	if a := s.Get(teaches + "/beside/state"); a.StatusCode != http.StatusOK {
+		t.Errorf("want the last session's second run, got status %d and %s", a.StatusCode, a.Text)
+	}
+	if a := s.Post(teaches+"/here", url.Values{"session": {s.Create("").ID}}); a.StatusCode != http.StatusNotFound {
+		t.Errorf("moving the class: status %d and %s", a.StatusCode, a.Text)
+	}
+	eachRoute(s, `^/teach/\{id\}`, key, func(method, path string) {
+		a := s.Ask(nil, method, path, "lesson=election", "Content-Type", webtest.FormType)
+		if a.StatusCode >= http.StatusInternalServerError {
+			t.Errorf("%s %s: status %d", method, path, a.StatusCode)
+		}
+	})
+}
+
 func TestAnyServerSaysThatAClassHasEndedIfTheStudentSawIt(t *testing.T) {
 	s := webtest.Homework{Site: embedSite(t, Options{})}
 	for cookie, key := range map[string]string{"K7M2QX.": "ui.class.over", "K7M2QX.token": "error.noClass.title", "B7M2QX.": "error.noClass.title"} {

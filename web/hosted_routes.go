@@ -62,7 +62,7 @@ func (h *handlers) hostedRoutes(r router) {
 	h.sessionRoutes(r.Router, "/teach/{id}", class.TeacherSession)
 	h.sessionRoutes(r.Router, "/class/{code}", class.ClassSession)
 	h.sessionRoutes(r.Router, "/class/{code}/s/{id}", class.StudentSession)
-	h.counterpartRoutes(r, "/teach/{id}", classes.TeacherOwned(class.ByTeacher))
+	h.counterpartRoutes(r, "/teach/{id}", class.TeacherOwnSession)
 	h.counterpartRoutes(r, "/class/{code}", classes.TeacherOwned(class.ByCode))
 	h.counterpartRoutes(r, "/class/{code}/s/{id}", class.StudentSession)
 	r.With(anyOrigin).Get("/teach/{id}/taken", load(class.TeacherSession, h.certificates.Attempt))

@@ -74,7 +74,7 @@ func Problem(err error) *problem.Problem {
 	switch {
 	case errors.As(err, &limit) && slices.Contains(perIPLimits, limit.Limit):
 		return problem.ClientLimit(limit)
-	case errors.Is(err, classroom.ErrNoClass):
+	case hasEnded(err):
 		return &problem.Problem{Status: http.StatusNotFound, Code: problem.CodeNoClass}
 	case errors.Is(err, classroom.ErrNoRoom):
 		return &problem.Problem{Status: http.StatusInsufficientStorage, Code: "classesFull"}

@@ -1,6 +1,7 @@
 package classes
 
 import (
+	"errors"
 	"net"
 	"net/http"
 	"net/netip"
@@ -9,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftplayground/teach/classroom"
 	"raftplayground/web/serving/httpx"
 	"raftplayground/web/serving/lan"
 )
@@ -151,27 +153,34 @@ func (a joinAddress) isPublic() bool {
 
 func (a joinAddress) joinURL(code string) string { return a.base + "/class/" + code }
 
-// JoinURLs returns the URLs at which students can currently reach the class. The teacher's page polls it, because
-// the computer may switch networks.
+// joinURLs is the response of JoinURLs.
+type joinURLs struct {
+	URLs     []joinURLEntry `json:"ways"`
+	Obstacle string         `json:"obstacle,omitempty"`
+	Public   bool           `json:"public"`
+}
+
+type joinURLEntry struct {
+	URL       string   `json:"url"`
+	Kind      lan.Kind `json:"kind"`
+	Interface string   `json:"interface,omitempty"`
+}
+
+// JoinURLs returns the URLs at which students can currently reach the class, and none once it has ended. The teacher's page
+// polls it, because the computer may switch networks.
 func (h *Handlers) JoinURLs(w http.ResponseWriter, r *http.Request) error {
+	w.Header().Set("Cache-Control", "no-store")
 	c, err := h.Find.ByTeacher(r)
+	if _, isOver := errors.AsType[*classroom.OverError](err); isOver {
+		return httpx.JSON(w, http.StatusOK, joinURLs{URLs: []joinURLEntry{}})
+	}
 	if err != nil {
 		return err
 	}
-	type entry struct {
-		URL       string   `json:"url"`
-		Kind      lan.Kind `json:"kind"`
-		Interface string   `json:"interface,omitempty"`
-	}
 	addresses, obstacle := h.joinAddresses(r)
-	var entries []entry
+	var entries []joinURLEntry
 	for _, a := range addresses {
-		entries = append(entries, entry{a.joinURL(c.Code()), a.kind, a.name})
+		entries = append(entries, joinURLEntry{a.joinURL(c.Code()), a.kind, a.name})
 	}
-	w.Header().Set("Cache-Control", "no-store")
-	return httpx.JSON(w, http.StatusOK, struct {
-		URLs     []entry `json:"ways"`
-		Obstacle string  `json:"obstacle,omitempty"`
-		Public   bool    `json:"public"`
-	}{entries, obstacle, addresses[0].isPublic()})
+	return httpx.JSON(w, http.StatusOK, joinURLs{entries, obstacle, addresses[0].isPublic()})
 }

@@ -75,6 +75,15 @@ func (l *Lookup) TeacherSession(r *http.Request) (*session.Session, error) {
 	return s, err
 }
 
+// TeacherOwnSession is like TeacherSession, but fails while the class is watching a student's session.
+func (l *Lookup) TeacherOwnSession(r *http.Request) (*session.Session, error) {
+	s, err := TeacherOwned(l.ByTeacher)(r)
+	if over, ok := errors.AsType[*classroom.OverError](err); ok {
+		return l.deps.Sessions.FindFrom(httpx.ClientIP(r), over.Session)
+	}
+	return s, err
+}
+
 // StudentSession finds a student's own session, which has to be on the same replica as the class.
 func (l *Lookup) StudentSession(r *http.Request) (*session.Session, error) {
 	if l.deps.Replicas != nil {
