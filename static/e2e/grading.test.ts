@@ -94,7 +94,9 @@ test("a student in a sandboxed frame is graded on correctness, and the teacher r
   await button(frame, "ui.player.graded.submit").click();
   await frame.getByRole("button", { name: "✕ Two" }).waitFor();
   // Without cookies, the page comes without the student's answers, and asks for them.
-  await Promise.all([frame.waitForNavigation(), frame.evaluate(() => location.reload())]);
+  const reloaded = frame.waitForNavigation();
+  await frame.evaluate(() => location.reload()).catch(() => undefined); // the page may be gone before it replies
+  await reloaded;
   await learner.playUntil("predict");
   await frame.getByRole("button", { name: "✕ Two" }).waitFor();
   assert.deepEqual(await learner.layoutProblems(), []);

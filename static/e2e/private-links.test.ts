@@ -108,8 +108,9 @@ test("a teacher's bookmark works in any browser until the key is replaced, and n
   await page.locator("#forget .forget").click();
   await page.getByText(words("ui.teaching.forget.done")).waitFor();
   assert.deepEqual(await cookieValues(page), []);
-  await page.evaluate(() => history.back());
-  await page.waitForEvent("framenavigated", (frame) => frame.url().includes("/results/"));
+  const wentBack = page.waitForEvent("framenavigated", (frame) => frame.url().includes("/results/"));
+  await page.goBack({ waitUntil: "commit" });
+  await wentBack;
   await page.waitForURL("**/teaching");
   assert.ok(!(await cookieValues(page)).includes(keyIn(next)), "Back doesn't undo Forget");
   assertUnlogged([...logged, ...elsewhere.logged, ...plain.logged], keyIn(bookmark), keyIn(next));
