@@ -68,7 +68,12 @@ func compile(ctx context.Context, checkout string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return mergeSegments(smaller)
+	merged, err := mergeSegments(smaller)
+	if err != nil {
+		return nil, err
+	}
+	clearCurveTable(merged)
+	return merged, nil
 }
 
 func runGo(ctx context.Context, dir string, args ...string) (string, error) {

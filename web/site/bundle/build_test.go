@@ -53,7 +53,7 @@ func TestTheEngineImportsNothingThatOnlyTheProgramNeeds(t *testing.T) {
 	}
 }
 
-// A call through an interface would reach a function that dropCertificateCode has emptied.
+// A call through an interface would reach a function that dropCertificateCode has emptied, and P-256 would lack its table.
 func TestOnlyTheStandardLibraryUsesCertificateCode(t *testing.T) {
 	const imports = `{{if not .Standard}}{{join .Imports " "}}{{end}}`
 	listed, err := listEngine(t, imports)
