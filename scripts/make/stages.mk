@@ -5,9 +5,8 @@ ifndef SIDE_BY_SIDE
 endif
 
 # Runs two steps at a time, the longest first: tests wait for clocks and browsers, installing for the network and the disk, and meanwhile
-# the other step computes. What several steps need is compiled before them, or each would compile it. The output of a step appears
-# as a whole, when it is done.
-side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) SIDE_BY_SIDE=yes
+# the other step computes. What several steps need is compiled before them, or each would compile it.
+side-by-side = scripts/make/steps.sh side-by-side $(MAKE) --no-print-directory --jobs=2 SIDE_BY_SIDE=yes
 
 # Most targets use Go's default flags, so that they reuse what `go run` has compiled. The whole suite compiles far more than that, so it
 # saves time by leaving out DWARF debug information and by sharing the release's packages. The race detector needs cgo.
@@ -16,7 +15,7 @@ test-all test-rest: export GOFLAGS := $(GOFLAGS) -trimpath -gcflags=all=-dwarf=f
 
 # timed/STEP runs a step, and prints how long it took.
 timed/%:
-	@TIMEFORMAT='== $* took %0R s (CPU: %0U s user, %0S s system)'; failed=0; time $(MAKE) --no-print-directory $* || failed=1; exit $$failed
+	@scripts/make/steps.sh timed $* $(MAKE) --no-print-directory $*
 
 timed = $(addprefix timed/,$(1))
 

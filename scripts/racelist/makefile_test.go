@@ -14,7 +14,7 @@ import (
 const root = "../.."
 
 var (
-	subMake = regexp.MustCompile(`(?m)^(?:nice -n \d+ )?\S*make .* SIDE_BY_SIDE=yes (.+)$`)
+	subMake = regexp.MustCompile(`(?m)^(?:nice -n \d+ )?\S*steps\.sh side-by-side \S*make .* SIDE_BY_SIDE=yes (.+)$`)
 	heading = regexp.MustCompile(`(?m)^printf '\\n== %s\\n' "(.+)"$`)
 	// Building and installing check nothing, and several steps depend on them.
 	notACheck = regexp.MustCompile(`^(build|npm packages)|passed$`)
