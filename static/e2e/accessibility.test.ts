@@ -45,6 +45,7 @@ test("a step is announced even if the card has nothing new", async ({ still }) =
   const v = await still();
   await v.elect();
   await v.act({ do: "seek", at: 1_000_000 });
+  await v.caughtUp();
   const spoken = v.page.locator("pg-announcer [aria-live]").last();
   for (const key of ["ArrowRight", "ArrowRight", "ArrowLeft"]) {
     const before = await spoken.textContent();

@@ -186,8 +186,7 @@ test("a message in flight is dropped by a click, delivered by keys, and chosen f
   await v.act({ do: "manual", on: true });
   await v.act({ do: "beat", server });
   await v.act({ do: "beat", server });
-  await v.shows((await v.keyframe()).seq);
-  await v.drawn();
+  await v.caughtUp();
   const stack = v.page.locator("pg-ring [data-stack]").first();
   const last = (await stack.getAttribute("data-stack"))?.split(" ").at(-1);
   await stack.locator(".reach").focus();

@@ -128,7 +128,7 @@ test("timers and messages are grabbed, and the card says what came of it", async
   check("a drag that just misses a message takes it, and doesn't split the network");
   await v.runTo("requests for votes", ({ messages }) => messages.length === 4);
   await v.act({ do: "seek", at: (await v.keyframe()).state.now + 5000 });
-  await v.drawn();
+  await v.caughtUp();
   const request = (to: string): Locator => v.page.locator(`pg-ring [data-message] .reach[aria-label*="→${to}"]`);
   const near = await middle(request("S2"));
   await drag(v, { x: near.x + 42, y: near.y + 10 }, await corner(v));

@@ -22,6 +22,7 @@ test("without room for a short link, Share offers the long link and the file", a
   v.watch.expect(/status of 507/);
   for (let i = 0; i < 90; i++) await v.act({ do: "write", key: "x", value: randomBytes(12).toString("base64url") });
   await v.act({ do: "seek", at: 1_000_000 });
+  await v.caughtUp();
   await page.route(/\/link\?at=\d+$|\/api\/story\?.*&short$/, (route) =>
     route.request().method() === "POST"
       ? route.fulfill({ status: 507, json: { code: "linksFull" } })

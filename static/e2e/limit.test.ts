@@ -16,6 +16,7 @@ test("a long run gets no link that has too many events, and the timeline marks t
 
   check("Share offers no link that has too many events to open");
   await v.act({ do: "seek", at: 5_000_000 });
+  await v.caughtUp();
   await v.button("ui.share").click();
   await v.page.locator("pg-share [data-act=link]").click();
   await v.page.getByText(words("ui.share.tooManyEvents")).waitFor();

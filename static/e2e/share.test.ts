@@ -178,6 +178,7 @@ test("a run is saved as a lesson step with a chosen goal, and Embed previews it"
   await v.press("Escape");
   await v.act({ do: "write", key: "x", value: "1" });
   await v.act({ do: "seek", at: 3_000_000 });
+  await v.caughtUp();
   await chooseGoal();
   const goals = section.getByLabel(words("ui.lessonStep.goal"));
   await goals.waitFor();
@@ -193,6 +194,7 @@ test("a run is saved as a lesson step with a chosen goal, and Embed previews it"
   await v.leave();
   const { server } = await v.elect();
   await v.act({ do: "crash", server });
+  await v.caughtUp();
   await v.fromSiteMenu("ui.share");
   await v.page.locator("pg-share [data-act=embed]").click();
   await v.page.locator("pg-share select[name=what]").selectOption("moment");
