@@ -53,31 +53,21 @@ func (l *Lookup) ByTeacher(r *http.Request) (*classroom.Class, error) {
 
 // ClassSession finds the session that the students are watching.
 func (l *Lookup) ClassSession(r *http.Request) (*session.Session, error) {
-	c, err := l.ByCode(r)
-	if err != nil {
-		return nil, err
-	}
-	s, _, err := c.Shown()
-	return s, err
+	return shown(l.ByCode)(r)
 }
 
 // TeacherSession finds the session that the teacher is watching or, once the class has ended, its last session.
 func (l *Lookup) TeacherSession(r *http.Request) (*session.Session, error) {
-	c, err := l.ByTeacher(r)
-	var over *classroom.OverError
-	if errors.As(err, &over) {
-		return l.deps.Sessions.FindFrom(httpx.ClientIP(r), over.Session)
-	}
-	if err != nil {
-		return nil, err
-	}
-	s, _, err := c.Shown()
-	return s, err
+	return l.orLastSession(r, shown(l.ByTeacher))
 }
 
 // TeacherOwnSession is like TeacherSession, but fails while the class is watching a student's session.
 func (l *Lookup) TeacherOwnSession(r *http.Request) (*session.Session, error) {
-	s, err := TeacherOwned(l.ByTeacher)(r)
+	return l.orLastSession(r, TeacherOwned(l.ByTeacher))
+}
+
+func (l *Lookup) orLastSession(r *http.Request, find sessions.Finder) (*session.Session, error) {
+	s, err := find(r)
 	if over, ok := errors.AsType[*classroom.OverError](err); ok {
 		return l.deps.Sessions.FindFrom(httpx.ClientIP(r), over.Session)
 	}
@@ -92,6 +82,18 @@ func (l *Lookup) StudentSession(r *http.Request) (*session.Session, error) {
 		}
 	}
 	return sessions.ByID(l.deps.Sessions)(r)
+}
+
+// shown finds the session that a class is watching.
+func shown(find Finder) sessions.Finder {
+	return func(r *http.Request) (*session.Session, error) {
+		c, err := find(r)
+		if err != nil {
+			return nil, err
+		}
+		s, _, err := c.Shown()
+		return s, err
+	}
 }
 
 // TeacherOwned finds the session that a class is watching, but fails if it belongs to a student. Use it for streams
