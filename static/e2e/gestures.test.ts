@@ -79,6 +79,7 @@ test("the hints lead from a server's toolbar to a partition by dragging, and to 
   await v.act({ do: "pause" });
   await hints(v, "timer");
   await v.page.locator("pg-ring .dial .value").first().click();
+  await v.page.locator(".timer-slider").waitFor(); // it opens a frame later
   await v.leave();
   await v.page.locator("pg-gestures [data-hint]").waitFor({ state: "detached" });
   await v.play();
